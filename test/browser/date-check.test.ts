@@ -35,6 +35,16 @@ inBrowser('after a gap', (browser) => {
     expect(ebbing.service.clockKeeper?.gap()).toBeDefined();
   });
 
+  test('an alarm from a phone whose own clock is a day slow is not taken for an old one', async () => {
+    const page = await openKaisPage(0);
+    await page.clock.setSystemTime(Date.now() - DAY);
+    await page.goto(`${ebbing.service.url}/alarm/${ebbing.digester}`);
+    await page.waitForFunction(() => Number(localStorage.getItem('alarm-clock')) > 0);
+    await page.getByRole('button', { name: /Fire/ }).click();
+    await until(() => ebbing.events('incident-opened').length === 1, 'the alarm');
+    expect(ebbing.events('incident-opened')).toMatchObject([{ data: { escalatesTo: 'members' } }]);
+  });
+
   test('without scripts, one tap ends it', async () => {
     const page = await openKaisPage(21, { scripts: false });
     await ebbing.restartAfterJump(21 * DAY);
@@ -53,6 +63,21 @@ inBrowser('after a gap', (browser) => {
     await page.getByRole('textbox').first().press('Enter');
     await until(() => ebbing.events('contact-entered').length === 1, 'the form to arrive');
     await protocolEnds();
+  });
+
+  test('a form from a browser that disagrees is kept, and the page says how to send it later', async () => {
+    const page = await openKaisPage(0, { expects: /503/ });
+    await page.goto(`${ebbing.service.url}/my-page/notices`);
+    await page.getByRole('textbox').first().fill('kai@ebbing.example');
+    ebbing.clock.jump(21 * DAY);
+    await ebbing.pass(60_000);
+    await page.getByRole('textbox').first().press('Enter');
+    await page.getByText('reload this page').waitFor();
+    await page.getByRole('link', { name: 'Raise the alarm' }).waitFor();
+    ebbing.clock.jump(-21 * DAY);
+    await ebbing.pass(60_000);
+    await page.reload();
+    await until(() => ebbing.events('contact-entered').length === 1, 'the form to arrive');
   });
 
   test('a yard phone that was left open ends the hold', async () => {

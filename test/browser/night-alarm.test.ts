@@ -68,7 +68,7 @@ inBrowser('an alarm at night', (browser) => {
     await sees(lea, 'If nobody answers, all members are alerted at 03:15.');
     await clock.passes({ minutes: 2 });
     const email = mail.taken.findLast(({ to }) => to.startsWith('oren'))!.message.replaceAll(/=\r?\n/g, '');
-    expect(email.replaceAll(/\s+/g, ' ')).toContain('Nobody has answered yet.');
+    expect(email.replaceAll(/\s+/g, ' ')).toContain('Nobody is on it.');
     await oren.goto(/http:\S+\/incidents\/[\w-]+/.exec(email)![0]);
     expect(await oren.getByRole('main').innerText()).toContain('Nobody is on their way yet');
     await submit(oren, 'I’m on my way');

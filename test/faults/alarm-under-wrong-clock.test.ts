@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { instantOf } from '#kernel';
 import { DAY, foundRealTimeTown, MINUTE, type RealTimeTown } from '../support/real-time-town.ts';
+import { newPin, SharedBrowser } from '../support/shared-phone.ts';
 import { until } from '../support/until.ts';
 
 const YEAR = 365 * DAY;
@@ -86,6 +87,18 @@ describe.each([
   });
 });
 
+test('somebody unlocks a shared phone to answer it, although the clock is years behind', async () => {
+  const phone = SharedBrowser.with(ebbing.service.url, ebbing.cookie);
+  await phone.send('/phone/sharing', { ...newPin('4711'), 'isOwner:boolean': 'on' });
+  await phone.lock();
+  await ebbing.restartAfterJump(-7 * YEAR);
+  const incident = await raiseFire();
+  const later = SharedBrowser.with(ebbing.service.url, phone.cookie);
+  expect((await later.unlock(ebbing.kai.id, '4711')).status).toBe(303);
+  await later.submit(`/incidents/${incident}`, `/incidents/${incident}/on-my-way`);
+  expect(ebbing.events('responder-set-out')).toMatchObject([{ data: { by: ebbing.kai.id } }]);
+});
+
 test('a token that had expired by the last run raises none', async () => {
   const { token } = await ebbing.service.issuer!.mint(ebbing.kai.id, 'old', instantOf(ebbing.clock.now() - DAY));
   await ebbing.restartAfterJump(-7 * YEAR);
@@ -99,6 +112,27 @@ test('in the minute after a jump, an alarm is taken and other entries are not', 
   await raiseFire();
   await town.refuses('ClockUntrusted', town.zara, 'POST /parties', { kind: 'external', name: 'Glassworks' });
   expect(logTime()).toBe(before);
+});
+
+test('an alarm from before a power cut of three weeks wakes nobody while deadlines are on hold', async () => {
+  await raiseFire();
+  await ebbing.pass(2 * MINUTE);
+  await ebbing.restartAfterJump(21 * DAY);
+  await ebbing.isReady();
+  await ebbing.pass(5 * MINUTE);
+  expect(steps()).toEqual([]);
+});
+
+test('a task that became overdue during a night without power wakes nobody in the morning', async () => {
+  const { town, kai } = ebbing;
+  const tasks = `/incidents/${await raiseFire()}/tasks`;
+  await town.does(kai, `POST ${tasks}/${await town.makes(kai, `POST ${tasks}`, { title: 'Watch' })}/taking`, {
+    minutes: 15,
+  });
+  await ebbing.restartAfterJump(13 * 60 * MINUTE);
+  await until(() => ebbing.events('task-overdue').length === 1);
+  await ebbing.pass(5 * MINUTE);
+  expect(steps()).toEqual([]);
 });
 
 describe('once the clock is set, three days after the last run', () => {
@@ -124,11 +158,35 @@ describe('once the clock is set, three days after the last run', () => {
     expect(steps()).toEqual(['officers', 'members']);
   });
 
-  test.each([
-    ['that somebody has answered', 2, true],
-    ['that is over an hour old', 61, false],
-  ])('one %s does not', async (_, minutes, answer) => {
-    await setClockAfter(minutes, answer);
+  test('an answered one stays quiet until its helper turns back', async () => {
+    await setClockAfter(2, true);
+    await until(() => ebbing.events('alarm-joined').length > 0);
+    const [{ data }] = ebbing.events('alarm-joined') as [any];
+    expect(data.repeats).toBe(true);
+    await ebbing.pass(20 * MINUTE);
+    expect(steps()).toEqual([]);
+    await ebbing.kaisBrowser().send(`/incidents/${data.incident}/turn-back`);
+    await ebbing.pass(5 * MINUTE);
+    expect(steps()).toEqual(['officers']);
+  });
+
+  test('one that was moved meanwhile goes further at its new place', async () => {
+    const { zara, oren, community } = ebbing.town;
+    const barn = await ebbing.town.makes(zara, 'POST /places', { name: 'Barn', party: community });
+    await ebbing.restartAfterJump(-7 * YEAR);
+    await ebbing.town.does(zara, 'POST /incidents', { kind: 'damage', site: ebbing.digester });
+    await ebbing.town.does(oren, `POST /incidents/${await raiseFire()}/location`, { site: barn });
+    ebbing.clock.jump(7 * YEAR + 3 * DAY);
+    await ebbing.pass(MINUTE);
+    await ebbing.service.ready;
+    await until(() => ebbing.events('alarm-joined').filter(({ data }) => (data as any).isResent).length === 2);
+    await ebbing.pass(5 * MINUTE);
+    const escalated = ebbing.events('alarm-escalated').map(({ data }: any) => `${data.kind} at ${data.location}`);
+    expect(escalated.toSorted()).toEqual(['damage at Digester', 'heat at Barn']);
+  });
+
+  test('one that is over an hour old is left alone', async () => {
+    await setClockAfter(61);
     await ebbing.pass(5 * MINUTE);
     await ebbing.registerParty();
     expect(ebbing.events('alarm-joined')).toEqual([]);

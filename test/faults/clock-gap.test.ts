@@ -90,6 +90,17 @@ test('a form that is sent during the hold is kept, and goes through with the dat
   await protocolEnds();
 });
 
+test('a stranger’s request does not end the hold', async () => {
+  await bootThreeWeeksLater();
+  const answer = await fetch(`${ebbing.service.url}/invitations/${crypto.randomUUID()}/acceptance`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: '{}',
+  });
+  expect(answer.status).toBe(503);
+  expect(await isHeld()).toBe(true);
+});
+
 test('a program’s command ends the hold, but not with a token that has expired meanwhile', async () => {
   const { token } = await ebbing.service.issuer!.mint(ebbing.kai.id, 'short', instantOf(ebbing.clock.now() + DAY));
   await bootThreeWeeksLater();

@@ -1,4 +1,5 @@
 // What goes on while the clock is not trusted: raising an alarm, sending it, seeing it, answering it and ending it.
+// On a shared phone, that takes a PIN.
 import { escalationProcess } from '#defence/response';
 import { alertingProcess } from '#personal/alerts';
 import { noticesProcess, type PendingNotice } from '#personal/notices';
@@ -9,14 +10,23 @@ const INCIDENT = '/incidents/:incident';
 const FORMS = [
   '/alarm',
   '/alarm/:site',
+  '/phone',
   ...['on-my-way', 'turn-back', 'place', 'closure', 'false-alarm'].map((form) => `${INCIDENT}/${form}`),
 ];
 
-const READS = ['/phone/alarm', '/incidents', INCIDENT, `${INCIDENT}/response`];
+const READS = [
+  '/phone/alarm',
+  '/phone/people/:person',
+  '/phone/reader',
+  '/incidents',
+  INCIDENT,
+  `${INCIDENT}/response`,
+];
 
 const COMMANDS = [
   '/incidents',
   '/device-alarms',
+  '/phone/lock',
   ...['responders', 'responders/withdrawal', 'location', 'notes'].map((command) => `${INCIDENT}/${command}`),
 ];
 
@@ -35,6 +45,8 @@ export const ALARM_COMMANDS: UrgentCommands = {
     'EscalateAlarms',
   ],
   others: [
+    'EnterPin',
+    'LockPhone',
     'SetOutForIncident',
     'AddIncidentNote',
     'CloseIncident',

@@ -107,7 +107,7 @@ export type IncidentEvent =
    * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
    * `correctsPlace` is set if it had another place before, which ends the answers so far. `wasPartOf` is the incident
    * that stays at that place. `moved` says which alarms these are.
-   * `isResent` marks an earlier alarm that goes out again, because the service's clock was behind. `tappedAt` is its true time.
+   * `isResent` marks an earlier alarm that came in while the service's clock was behind. `tappedAt` is its true time.
    */
   | Event<
       'AlarmJoined',

@@ -32,6 +32,8 @@ export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by' | 'device' | 
   /** When it arrived. `raisedAt` is earlier if a phone sent it late. */
   readonly at: Instant;
   readonly raisedAt: Instant;
+  /** For a resent alarm, the wrong time that it had. Answers from then still count. */
+  readonly misdatedAt?: Instant;
 }
 
 export interface KnownAlarm extends RaisedAlarm {
@@ -115,13 +117,16 @@ export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...n
 
 type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
 
-function addEscalating(before: readonly EscalatingAlarm[], alarm: RaisedAlarm): readonly EscalatingAlarm[] {
-  const { kind, escalatesTo, at, tappedAt = at, device, reading } = alarm;
+function addEscalating(
+  before: readonly EscalatingAlarm[],
+  alarm: RaisedAlarm & Pick<EscalatingAlarm, 'misdatedAt'>,
+): readonly EscalatingAlarm[] {
+  const { kind, escalatesTo, at, tappedAt = at, device, reading, misdatedAt } = alarm;
   if (!escalatesTo) return before;
   const others = before.filter((one) => one.kind !== kind || at < after(one.at, ESCALATION_LIMIT));
   return [
     ...others,
-    { kind, by: raiserOf(alarm), escalatesTo, at, raisedAt: tappedAt, ...defined({ device, reading }) },
+    { kind, by: raiserOf(alarm), escalatesTo, at, raisedAt: tappedAt, ...defined({ device, reading, misdatedAt }) },
   ];
 }
 
@@ -179,11 +184,12 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
 
 function raise(state: KnownIncident, data: DataOf<'AlarmJoined'>, time: number, position: number) {
   const alarm = toKnownAlarm(data, time, position);
+  const misdatedAt = data.isResent && state.escalating.findLast(({ kind }) => kind === data.kind)?.at;
   return {
     ...withAlarms([...state.alarms, data.repeats ? asRepeat(alarm, state) : alarm]),
     raisingMembers: union(state.raisingMembers, raisingMemberOf(alarm)),
     reporters: union(state.reporters, reporterOf(data)),
-    escalating: addEscalating(state.escalating, alarm),
+    escalating: addEscalating(state.escalating, { ...alarm, ...defined({ misdatedAt }) }),
   };
 }
 

@@ -58,7 +58,9 @@ const answersFold: Fold<ResponseEvent, Responses> = {
       type === 'IncidentTaskOverdue' ||
       type === 'IncidentTaskFinished'
     ) {
-      const end = (one: Answer) => (one.key === answerKeyOf(data) ? { endedAt: at, ...one } : one);
+      // After an outage or a restore, the service notices an overdue task long after its helper fell silent.
+      const endedAt = type === 'IncidentTaskOverdue' ? data.reportBy : at;
+      const end = (one: Answer) => (one.key === answerKeyOf(data) ? { endedAt, ...one } : one);
       return { ...state, answers: state.answers.map(end) };
     }
     if (type === 'AlarmEscalated') {
@@ -111,7 +113,7 @@ function endAtMove(answer: Answer, moves: KnownIncident['moves']): Answer {
   return move ? { ...answer, endedAt: [answer.endedAt ?? move.at, move.at].toSorted()[0] } : answer;
 }
 
-type Raised = Pick<EscalatingAlarm, 'kind' | 'at'>;
+type Raised = Pick<EscalatingAlarm, 'kind' | 'at' | 'misdatedAt'>;
 
 const covers = (at: Instant, alarm: Raised): boolean => alarm.at < after(at, COVER);
 
@@ -122,7 +124,9 @@ const isAbout = ({ kinds, at }: Answer, alarm: Raised): boolean =>
   (kinds?.includes(alarm.kind) ?? true) || at >= after(alarm.at, COVER);
 
 const listAnswersTo = ({ answers }: Escalation, alarm: Raised): Answer[] =>
-  answers.filter((answer) => isAbout(answer, alarm) && covers(answer.at, alarm));
+  answers.filter(
+    (answer) => isAbout(answer, alarm) && covers(answer.at, { ...alarm, at: alarm.misdatedAt ?? alarm.at }),
+  );
 
 export const isAnswered = (escalation: Escalation, alarm: Raised): boolean =>
   listAnswersTo(escalation, alarm).some(({ endedAt }) => !endedAt);

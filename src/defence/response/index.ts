@@ -5,7 +5,7 @@ import { reopenTasksProcess } from './response.process.ts';
 import { responseView } from './response.view.ts';
 
 export { escalationProcess } from './escalation.process.ts';
-export type { ResendAlarm } from './resending.ts';
+export type { ResendAlarms } from './resending.ts';
 export { hasUnansweredAlarm, isAnswered, listNextSteps, loadEscalation, type Escalation } from './escalation.ts';
 export { responseRejections } from './rejections.ts';
 export * from './response.events.ts';

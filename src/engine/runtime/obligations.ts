@@ -113,6 +113,8 @@ export class ObligationsRunner {
   private started = false;
   private isReady = false;
   private isAwaitingStart: boolean;
+  /** The log's position when this runner was made. */
+  private readonly startedAt: number;
   private stopped = false;
   private pauses = 0;
   private paused = false;
@@ -132,6 +134,7 @@ export class ObligationsRunner {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.ready = promise;
     this.becomeReady = resolve;
+    this.startedAt = parts.log.head().position;
     this.isAwaitingStart = parts.startsAfter !== undefined;
     void parts.startsAfter?.then(() => {
       this.isAwaitingStart = false;
@@ -297,7 +300,11 @@ export class ObligationsRunner {
   /** The earliest obligation that may run. It need not be due yet. */
   private findNext(): ToDo | undefined {
     if (this.mayRunAll()) return this.list.next();
-    const urgent = [...this.list.all()].filter((todo) => !todo.aside && this.parts.isUrgent?.(todo));
+    // Before a gap is settled, the time counts on from the last run. What was urgent then would look fresh.
+    const since = this.parts.clockWatch.gap() ? this.startedAt : 0;
+    const urgent = [...this.list.all()].filter(
+      (todo) => !todo.aside && todo.openedAt > since && this.parts.isUrgent?.(todo),
+    );
     return urgent.toSorted((a, b) => a.dueMs - b.dueMs)[0];
   }
 

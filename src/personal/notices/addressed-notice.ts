@@ -29,6 +29,7 @@ export interface Facts {
     | 'repeatsMembers'
     | 'comesSecond'
     | 'unanswered'
+    | 'extended'
     | 'placeCorrected'
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */

@@ -164,7 +164,8 @@ export const letterWordsIn = translatable('letters', {
     noDelegation:
       'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
     placeCorrected: 'The place was wrong before. If you are coming, come to this one, and say so again.',
-    unanswered: 'Nobody has answered yet. If you can come, say so there.',
+    unanswered: 'Nobody is on it. If you can come, say so there.',
+    extended: 'The vote was extended, so this deadline is new.',
     councilVotes: 'The council decides this, and you are on it.',
     councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
     councilVoted: 'This was a vote of the council.',

@@ -2,6 +2,7 @@
 // retries. If this script fails, the form is posted without it.
 import { patience } from '#engine/kernel/patience';
 import { cacheAlarmPage } from './alarm/copy.ts';
+import { correctedNow } from './alarm/slow-clock.ts';
 import {
   deliverAlarm,
   removeStoredAlarm,
@@ -75,7 +76,7 @@ async function retryUnsentAlarms(): Promise<void> {
 
 async function raiseAlarm(kind: string): Promise<void> {
   const again = findUnsent(kind);
-  const body = { kind, site, tappedAt: new Date().toISOString() };
+  const body = { kind, site, tappedAt: new Date(correctedNow()).toISOString() };
   const alarm = again ?? { key: newIdempotencyKey(), reader, body, isInTrial };
   if (!again) unsent = [...unsent, alarm];
   storeAlarm(alarm);

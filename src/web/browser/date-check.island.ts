@@ -8,6 +8,7 @@ function showOwnDate(check: HTMLElement): void {
   if (line) line.textContent = line.dataset['ownDate']?.replace('…', day) ?? '';
   // A tap in a hurry must not overrule a clock that is probably right.
   check.querySelector('button')?.remove();
+  check.querySelector('[data-if-different]')?.removeAttribute('hidden');
   check.hidden = false;
 }
 

@@ -62,7 +62,7 @@ test('the alarm, its emails, the record and the printed account name the device,
   expect(lastEmail()).toMatch(/reported by the device .*Gas sensor.*Methane at 4\.2%/);
   await town.passes({ minutes: 5 });
   await until(() => emailed() === 2);
-  expect(lastEmail()).toMatch(/reported by the device .*Gas sensor.*Nobody has answered yet/);
+  expect(lastEmail()).toMatch(/reported by the device .*Gas sensor.*Nobody is on it/);
 
   for (const text of (await textOf(`/incidents/${incident}`)).split('Account of an incident'))
     expect(text).toContain('The device “Gas sensor” raised the alarm: Leak or gas (“Methane at 4.2%”)');

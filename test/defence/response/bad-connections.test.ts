@@ -86,6 +86,26 @@ test('a phone still gets the alarm if the town’s own connection was down for t
   expect(Number(receivers.at('zara')[0]?.headers['ttl'])).toBeGreaterThan(21 * 3_600);
 });
 
+test('the all-clear of two joined incidents replaces the alarms of both', async () => {
+  receivers.forget();
+  const whole = await raiseAt('Forge');
+  const { place } = await town.reads<{ place: string }>(town.mara, `/incidents/${whole}`);
+  const part = await town.makes(town.mara, 'POST /incidents', { kind: 'leak' });
+  await town.passes({});
+  await town.does(town.mara, `POST /incidents/${part}/location`, { site: place });
+  await town.passes({});
+  const takeTopics = () => {
+    const topics = new Set(receivers.at('zara').map(({ headers }) => headers['topic']));
+    receivers.forget();
+    return topics;
+  };
+  const ofAlarms = takeTopics();
+  await town.does(town.kim, `POST /incidents/${whole}/closure`, { cause: 'A spark.' });
+  await town.passes({});
+  expect(new Set(zaras.shown().map(({ tag }) => tag)).size).toBe(1);
+  expect([ofAlarms.size, takeTopics()]).toEqual([2, ofAlarms]);
+});
+
 test('the push service keeps an alarm for a day, and replaces it with its own all-clear only', async () => {
   receivers.forget();
   const first = await raiseAt('Mill');

@@ -287,7 +287,10 @@ export class AccessGuard implements CanActivate {
     if (access.to === 'roles' && !caller.hasAnyRole(access.roles))
       throw edgeRejections.RoleRequired({ roles: access.roles });
     setCaller(request, caller);
-    this.clock?.noteAdmitted(request);
+    this.clock?.noteAdmitted(
+      request,
+      () => identity !== undefined && (identity.person === OPERATOR || this.standing.isLinked(identity.person)),
+    );
     return true;
   }
 

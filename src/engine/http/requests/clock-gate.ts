@@ -75,9 +75,14 @@ export class ClockGate {
     return !this.watch.trusted() && !this.isAboutAlarm(request) && expiresAt <= this.watch.latest();
   }
 
-  /** A program cannot be asked for the date, so its command is believed. Call this once it has been granted access. */
-  noteAdmitted(request: FastifyRequest): void {
-    if (this.watch.gap() && this.isDatedCommand(request) && !isFromBrowser(request)) this.watch.accept();
+  /**
+   * A program cannot be asked for the date, so its command is believed. A stranger's is refused. Call this once the
+   * request has been granted access.
+   */
+  noteAdmitted(request: FastifyRequest, isKnown: () => boolean): void {
+    if (!this.watch.gap() || !this.isDatedCommand(request) || isFromBrowser(request)) return;
+    if (isKnown()) this.watch.accept();
+    this.watch.assertTrusted();
   }
 
   private check(request: FastifyRequest): void {

@@ -32,21 +32,25 @@ function pushExpiryOf(owed: AlertOwed, { at, isOverdue }: Facts, now: number): n
   return owed.kind === 'alarm' || until === undefined ? alertExpiryOf(owed) : Math.min(msOf(until), now + DAY);
 }
 
-/** A call-out and its ending share a topic, so that a phone which was out of reach for both gets only the ending. */
-function findTopic({ kind }: AlertOwed, { facts, ends }: AddressedNotice, person: string): string | undefined {
-  const isCallout = kind === 'alarm' || kind === 'call-for-help';
-  const path = isCallout ? facts.path : ends?.find(({ concerns }) => concerns(person))?.path;
-  return path && hash('sha256', path).slice(0, 32);
+/**
+ * A call-out and its ending share a topic, so that a phone which was out of reach for both gets only the ending. Whoever
+ * was alerted to several incidents that were then joined gets the ending under each topic. Its tag makes that one message.
+ */
+export function listTopics({ kind }: AlertOwed, { facts, ends = [] }: AddressedNotice, person: string): string[] {
+  const ended = ends
+    .filter(({ concerns }) => concerns(person))
+    .filter((one, index) => index === 0 || one.kind === 'alarm');
+  const paths = kind === 'alarm' || kind === 'call-for-help' ? [facts.path] : ended.map(({ path }) => path);
+  return paths.map((path) => hash('sha256', path).slice(0, 32));
 }
 
 export function buildPushMessage(
   owed: AlertOwed,
-  notice: AddressedNotice,
-  { person, language }: { readonly person: string; readonly language: Language },
+  { facts, ends }: AddressedNotice,
+  language: Language,
   { timeZone }: SiteInfo,
   now: number,
 ): PushMessage {
-  const { facts, ends } = notice;
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
   const isCorrection = owed.kind === 'session-off' || owed.facts?.['correctsPlace'] !== undefined;
   const replaces = isCorrection ? [facts.path] : ends && [...new Set(ends.map(({ path }) => path))];
@@ -54,7 +58,6 @@ export function buildPushMessage(
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
     // An ending must wake a sleeping phone too, although it need not stay on the screen.
     isUrgent: isUrgent(owed) || replaces !== undefined,
-    topic: findTopic(owed, notice, person),
     // Windows' push service refuses a lifetime of zero.
     seconds: Math.max(1, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
   };

@@ -8,7 +8,7 @@ import { alertProgressFold, alertStream, type AlertOwed, type AlertProgress } fr
 import { alertsView } from '../alerts.view.ts';
 import { addressAlert, type ReadView } from './addressing.ts';
 import type { Attempt } from './http-post.ts';
-import { buildPushMessage, buildWebhookPayload } from './messages.ts';
+import { buildPushMessage, buildWebhookPayload, listTopics } from './messages.ts';
 import { findWaitingPeople, findWaitingWebhooks, type Receiver, type WaitingPerson } from './receivers.ts';
 import type { WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
@@ -83,10 +83,11 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
       if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
       const chosen = notices.contact.get(person)?.language ?? null;
       const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
-      return push.send(
-        { endpoint, p256dh, auth },
-        buildPushMessage(owed, notice, { person, language }, place, clock.now()),
-      );
+      const message = buildPushMessage(owed, notice, language, place, clock.now());
+      const [first, ...others] = listTopics(owed, notice, person);
+      const sendUnder = (topic: string | undefined) => push.send({ endpoint, p256dh, auth }, { ...message, topic });
+      const attempts = await Promise.all([first, ...others].map(sendUnder));
+      return attempts.find(({ cause }) => cause !== undefined) ?? {};
     };
     const people = await runInSteps(findWaitingPeople(owed, notice, progress, alerts));
     return people.map((to) => ({ to, send: () => sendTo(to) }));

@@ -3,6 +3,7 @@ import { forgetCopiesExcept, cacheOfflinePage } from '../copy.ts';
 import { showStaleness, STALE_HEADER } from '../staleness.ts';
 import { workerAddress } from '../worker-address.ts';
 import { isSharedPhone, REFRESH, sentBy } from '../phone/requests.ts';
+import { noteServerDate } from './slow-clock.ts';
 
 const registerWorker = () => navigator.serviceWorker.register(workerAddress('alarm'), { scope: '/alarm' });
 
@@ -18,6 +19,7 @@ async function refreshLockedCopy(): Promise<void> {
 async function refreshAlarmCopy(): Promise<void> {
   if (isSharedPhone()) await refreshLockedCopy();
   const answer = await fetch('/alarm', { headers: REFRESH });
+  noteServerDate(answer);
   const html = await answer.text();
   const reader = /data-reader="([^"]+)"/.exec(html)?.[1];
   if (!answer.ok || reader === undefined) return;

@@ -3,6 +3,7 @@
 import { timeLimit } from '../time-limit.ts';
 import { isSharedPhone, sentBy } from '../phone/requests.ts';
 import { tryStorage } from '../try-storage.ts';
+import { correctedNow } from './slow-clock.ts';
 
 export interface UnsentAlarm {
   readonly key: string;
@@ -32,7 +33,7 @@ export const storeAlarm = (alarm: UnsentAlarm): void =>
 export const removeStoredAlarm = ({ key }: UnsentAlarm): void =>
   tryStorage((storage) => storage.removeItem(PREFIX + key));
 
-const isStale = ({ body }: UnsentAlarm): boolean => Date.now() - Date.parse(body.tappedAt) > MAX_AGE_MS;
+const isStale = ({ body }: UnsentAlarm): boolean => correctedNow() - Date.parse(body.tappedAt) > MAX_AGE_MS;
 
 export function loadUnsentAlarms(reader: string | undefined): UnsentAlarm[] {
   const stored = (tryStorage((storage) => Object.entries<string>(storage)) ?? []).flatMap(([name, json]) =>

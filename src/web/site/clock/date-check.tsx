@@ -92,6 +92,14 @@ export function describeDateCheckPage(
           mayAnswerDateCheck(visit) && <Confirmation {...props} />
         )}
       </Question>
+      {form && (
+        <p data-if-different hidden>
+          {words.later}
+        </p>
+      )}
+      <p>
+        <a href="/alarm">{visit.words.incidents.raise}</a>
+      </p>
     </div>
   );
   return { title: words.title, main, isBare: true, refreshesItself: true, scripts: ['date-check'] };

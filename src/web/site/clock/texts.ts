@@ -20,6 +20,7 @@ export const clockDoubt = {
     question: message<{ now: string }>('Is today {now}?'),
     ownDate: message<{ day: string }>('This device says {day}.'),
     why: 'The service was off, and on this date a rule or term of office ends for good. If the date is wrong, tell whoever runs the service.',
+    later: 'Once both dates agree, reload this page to send what you entered.',
     yes: 'Yes, that is today',
     send: 'Yes, send it',
   },
