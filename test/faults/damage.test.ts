@@ -1,7 +1,7 @@
 // Files that are damaged under the running service, as a failing disk or somebody's hand damages them: it says so by name, never passes
 // off what is damaged for what was there, and makes anew what can be made anew.
 import { randomBytes } from 'node:crypto';
-import { closeSync, cpSync, existsSync, openSync, readdirSync, readFileSync, statSync, writeSync } from 'node:fs';
+import { closeSync, cpSync, openSync, readdirSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
@@ -92,9 +92,13 @@ function copy(): string {
 afterEach(() => service?.close());
 
 describe('a view file that is damaged under the running service', () => {
+  let createdAt: bigint | undefined;
   beforeEach(async () => {
     service = await startTestService({ data: copy() });
+    createdAt = creationTimeOf(viewFile());
   });
+
+  const creationTimeOf = (file: string) => statSync(file, { bigint: true, throwIfNoEntry: false })?.birthtimeNs;
 
   const viewFile = (): string => {
     const directory = join(service.data, 'views');
@@ -103,7 +107,8 @@ describe('a view file that is damaged under the running service', () => {
   };
 
   async function untilReplaced(damaged: string): Promise<void> {
-    await until(() => !existsSync(damaged), 'the damaged file is deleted');
+    // The rebuilt file gets the same name, and may be there before anybody looks.
+    await until(() => creationTimeOf(damaged) !== createdAt, 'the damaged file is deleted');
     await until(async () => (await call(service.url, 'GET', '/health/ready')).status === 200, 'the service is ready');
   }
 

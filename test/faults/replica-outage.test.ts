@@ -50,6 +50,7 @@ describe('a vote that an outage of twenty minutes would extend', () => {
 
   test('is extended once, by the time that both replicas were down', async () => {
     const proposal = await town.proposal('both-away', []);
+    await replicas.settle();
     await replicas.passes({ minutes: 10 });
     await replicas.areDown({ minutes: 30 });
     for (let step = 0; step < 3; step += 1) await replicas.passes({ minutes: 10 });
