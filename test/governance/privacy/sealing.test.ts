@@ -448,13 +448,14 @@ describe('a trustee’s key', () => {
     expect(decision.accepted && decision.events[0]?.data).not.toHaveProperty('yes');
   });
 
-  test('gets its full waiting time again if the service was down at the deadline', () => {
+  test('gets its full waiting time again if its deadline fell into an outage that no heartbeats measured', () => {
     const back = after(UNTIL, { hours: 13 });
     const again: ProposalEvent = {
       type: 'UnsealingBegan',
       data: { proposal: P, round: 1, until: after(back, { days: 7 }), again: true },
     };
-    const unopened = { roll: undefined, swing: undefined, tally: { unopened: 3, stampedLater: [] } };
+    const tally = { unopened: 3, stampedLater: [] };
+    const unopened = { roll: undefined, swing: undefined, tally, outage: { hours: 12 } };
     given(votingDecider, [...underSeal, began], unopened)
       .when('CertifyProposal', { proposal: P }, { now: back })
       .then(again);
@@ -470,7 +471,7 @@ describe('a trustee’s key', () => {
     const { decision } = given(votingDecider, [...underSeal, began, again], unopened).when(
       'CertifyProposal',
       { proposal: P },
-      { now: after(back, { days: 30 }) },
+      { now: after(back, { days: 7 }) },
     );
     expect(decision).toMatchObject({
       accepted: true,
