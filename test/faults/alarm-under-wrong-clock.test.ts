@@ -9,6 +9,8 @@ import { until } from '../support/until.ts';
 
 const YEAR = 365 * DAY;
 
+type Resent = { incident: string; kind: string; location: string; repeats: boolean; isResent?: true };
+
 let ebbing: RealTimeTown;
 beforeEach(async () => void (ebbing = await foundRealTimeTown()));
 afterEach(() => ebbing?.close());
@@ -161,7 +163,7 @@ describe('once the clock is set, three days after the last run', () => {
   test('an answered one stays quiet until its helper turns back', async () => {
     await setClockAfter(2, true);
     await until(() => ebbing.events('alarm-joined').length > 0);
-    const [{ data }] = ebbing.events('alarm-joined') as [any];
+    const [{ data }] = ebbing.events('alarm-joined') as unknown as [{ data: Resent }];
     expect(data.repeats).toBe(true);
     await ebbing.pass(20 * MINUTE);
     expect(steps()).toEqual([]);
@@ -179,9 +181,12 @@ describe('once the clock is set, three days after the last run', () => {
     ebbing.clock.jump(7 * YEAR + 3 * DAY);
     await ebbing.pass(MINUTE);
     await ebbing.service.ready;
-    await until(() => ebbing.events('alarm-joined').filter(({ data }) => (data as any).isResent).length === 2);
+    await until(() => ebbing.events('alarm-joined').filter(({ data }) => (data as Resent).isResent).length === 2);
     await ebbing.pass(5 * MINUTE);
-    const escalated = ebbing.events('alarm-escalated').map(({ data }: any) => `${data.kind} at ${data.location}`);
+    const escalated = ebbing
+      .events('alarm-escalated')
+      .map(({ data }) => data as Resent)
+      .map(({ kind, location }) => `${kind} at ${location}`);
     expect(escalated.toSorted()).toEqual(['damage at Digester', 'heat at Barn']);
   });
 
