@@ -280,8 +280,10 @@ describe('an alarm that gets its place afterwards', () => {
     await does(town.mara, `POST /incidents/${whole}/responders`);
     expect([kims, zaras, maras].flatMap(titlesOn)).toEqual([]);
     await does(town.lee, `POST /incidents/${whole}/closure`, { cause: 'A stuck fan' });
-    // Zara was alerted only to the part. Mara was never alerted, but is on her way.
-    expect([kims, zaras, maras].map(titlesOn)).toEqual([
+    // Kim was alerted to both, and her phone shows one message for a tag. Zara was alerted only to the part. Mara was
+    // never alerted, but is on her way.
+    const onScreen = (phone: typeof kims) => [...new Map(phone.shown().map(({ tag, title }) => [tag, title])).values()];
+    expect([kims, zaras, maras].map(onScreen)).toEqual([
       ['All clear: Fire or heat at Forge'],
       ['Entwarnung: Feuer oder Hitze (Forge)'],
       ['All clear: Fire or heat at Forge'],
