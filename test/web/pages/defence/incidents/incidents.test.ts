@@ -213,7 +213,8 @@ test('outsiders who scan a label get the emergency number, and learn nothing els
   const kiln = await town.makes(town.kim, 'POST /places', { name: 'Kiln', party: town.community });
   const path = await taps(mara, `/alarm/${kiln}`, 'heat');
   const passerBy = new Browser(town.service.url);
-  expect((await mara.open(path)).html).toContain('href="tel:999">Fire or gas? Call 999');
+  // The town is in Portugal, so its own short number may be for an ambulance only.
+  expect((await mara.open(path)).html).toContain('href="tel:112">Fire or gas? Call 112');
   for (const outsider of [passerBy, rana]) {
     const { text, html } = await outsider.open(`/alarm/${town.place}`);
     expect(text).toMatch(/Call 999 now.*Only members can raise the alarm/);
