@@ -1,5 +1,5 @@
 // A lot's chain of custody: who held it and when, dated by when it happened and not by when it was entered.
-import { readsCommunity, type Instant, type Viewer } from '#kernel';
+import { readsCommunity, laterOf, type Instant, type Viewer } from '#kernel';
 import type { LedgerTables } from '../ledger/ledger.view.ts';
 import { chainOfCustody, withoutCancelledLinks } from '../material-custody/links.queries.ts';
 import type { LinkRow } from '../material-custody/material-custody.queries.ts';
@@ -46,8 +46,6 @@ export interface DatedLink extends LinkRow {
   readonly enteredAt: Instant;
 }
 
-const later = (a: Instant, b: Instant): Instant => (a > b ? a : b);
-
 const withStatedTime = ({ entry }: LedgerTables, link: LinkRow): DatedLink => {
   const statedAt = entry.get(`${link.since}.0`)?.at ?? link.at;
   return { ...link, at: statedAt, statedAt, enteredAt: link.at };
@@ -56,7 +54,7 @@ const withStatedTime = ({ entry }: LedgerTables, link: LinkRow): DatedLink => {
 /** Late entries are checked by the day only, so one can be dated before the link that it follows. */
 function keepInOrder(links: readonly DatedLink[]): DatedLink[] {
   let latest = '';
-  return links.map((link) => ({ ...link, at: (latest = later(latest, link.at)) }));
+  return links.map((link) => ({ ...link, at: (latest = laterOf(latest, link.at)) }));
 }
 
 /** Dates each link by when it happened, which is earlier than when it was recorded if it was entered late. */
@@ -98,14 +96,14 @@ function fitLink(link: DatedLink, stretches: readonly Stretch[]): DatedLink {
   if (isOrigin(link)) return { ...link, at: '' };
   const stretch = stretches.find(({ to }) => to === null || to >= link.at);
   const isEarly = link.transfer !== null && stretch !== undefined && stretch.entry.since < link.since;
-  return isEarly ? { ...link, at: later(link.at, stretch.from) } : link;
+  return isEarly ? { ...link, at: laterOf(link.at, stretch.from) } : link;
 }
 
 /** A lot lasts at least until its last handover. */
 function fitStretches(stretches: readonly Stretch[], links: readonly DatedLink[]): readonly Stretch[] {
   const last = stretches.at(-1);
   const handover = links.findLast(({ transfer }) => transfer !== null);
-  return last?.to && handover ? stretches.with(-1, { ...last, to: later(last.to, handover.at) }) : stretches;
+  return last?.to && handover ? stretches.with(-1, { ...last, to: laterOf(last.to, handover.at) }) : stretches;
 }
 
 /** `link` is set if it began the tenure. */
@@ -117,7 +115,7 @@ interface LinkedTenure {
 /** The part of a stretch that lies between a link and the next one. */
 function intersect(link: DatedLink, next: DatedLink | undefined, stretch: Stretch): LinkedTenure[] {
   const isPassedOn = next !== undefined && (stretch.to === null || next.at <= stretch.to);
-  const from = later(link.at, stretch.from);
+  const from = laterOf(link.at, stretch.from);
   const end = isPassedOn ? { to: next.at, emptied: null } : { to: stretch.to, emptied: stretch.emptied };
   if (end.to !== null && end.to < from) return [];
   const { custodian, owner } = link;

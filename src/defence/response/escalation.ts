@@ -1,7 +1,7 @@
 // An alarm that nobody answers goes further: to keepers and stewards, and then to all members.
 import type { LoadNow } from '#community';
 import { undertakingSettledEvent, type UndertakingEvent } from '#governance';
-import { accept, after, decider, defined, instantOf, type Act, type Fold, type Instant } from '#kernel';
+import { accept, after, decider, defined, instantOf, laterOf, type Act, type Fold, type Instant } from '#kernel';
 import {
   ESCALATION_LIMIT,
   loadIncidentsTogether,
@@ -117,8 +117,6 @@ type Raised = Pick<EscalatingAlarm, 'kind' | 'at' | 'misdatedAt'>;
 
 const covers = (at: Instant, alarm: Raised): boolean => alarm.at < after(at, COVER);
 
-const latestOf = (a: Instant, b: Instant): Instant => (a > b ? a : b);
-
 /** `kinds` leaves out an old alarm that had somebody on it. Whoever joins them is on it too. */
 const isAbout = ({ kinds, at }: Answer, alarm: Raised): boolean =>
   (kinds?.includes(alarm.kind) ?? true) || at >= after(alarm.at, COVER);
@@ -156,7 +154,7 @@ function findLimit(escalation: Escalation, alarm: EscalatingAlarm): Instant {
   const oldest = after(alarm.at, OLDEST_ALARM);
   let limit = after(alarm.at, ESCALATION_LIMIT);
   for (const { at, endedAt = oldest } of listAnswersTo(escalation, alarm).toSorted((a, b) => a.position - b.position))
-    if (at < limit) limit = latestOf(limit, after(endedAt, ESCALATION_LIMIT));
+    if (at < limit) limit = laterOf(limit, after(endedAt, ESCALATION_LIMIT));
   return limit < oldest ? limit : oldest;
 }
 
@@ -185,13 +183,13 @@ function findNextStep(escalation: Escalation, alarm: EscalatingAlarm): Pick<Next
       step.to === 'officers' && step.kind === alarm.kind && (isLastStep ? covers(step.at, alarm) : leadsOn(step)),
   );
   const ends = listAnswersTo(escalation, alarm).flatMap(({ endedAt }) => endedAt ?? []);
-  const aloneSince = ends.reduce(latestOf, alarm.at);
+  const aloneSince = ends.reduce(laterOf, alarm.at);
   const resumesAt = after(aloneSince, WAIT_BEFORE.officers);
   if (!taken) return { to: 'officers', due: resumesAt };
-  if (!isLastStep) return { to: 'members', due: latestOf(resumesAt, after(taken.at, WAIT_BEFORE.members)) };
+  if (!isLastStep) return { to: 'members', due: laterOf(resumesAt, after(taken.at, WAIT_BEFORE.members)) };
   // Those who were alerted have seen that somebody was on it. So the officers must hear when nobody is any more.
   const lastTold = steps.filter(({ to, kind }) => to === 'members' || kind === alarm.kind).map(({ at }) => at);
-  const isNews = ends.some((end) => end >= lastTold.reduce(latestOf, alarm.at));
+  const isNews = ends.some((end) => end >= lastTold.reduce(laterOf, alarm.at));
   return isNews ? { to: 'officers', due: resumesAt } : undefined;
 }
 

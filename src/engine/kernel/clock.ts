@@ -92,3 +92,5 @@ export const msOfDuration = (duration: Duration): number =>
 
 export const after = (instant: Instant, duration: Duration): Instant =>
   instantOf(msOf(instant) + msOfDuration(duration));
+
+export const laterOf = (one: Instant, other: Instant): Instant => (one > other ? one : other);

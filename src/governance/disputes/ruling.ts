@@ -1,6 +1,17 @@
 // Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
 // deadline.
-import { accept, defined, instantOf, msOf, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
+import {
+  accept,
+  defined,
+  instantOf,
+  laterOf,
+  msOf,
+  decider,
+  refuse,
+  type Act,
+  type Decision,
+  type Instant,
+} from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
 import { sealedRollOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -33,7 +44,7 @@ import { computeDrawSeed } from '../counting/draw-secrets.ts';
 import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
 import { nothingToMakeUp } from '../outages/making-up.ts';
-import { laterOf, newDeadlineFor, type Downtime } from '../outages/periods.ts';
+import { newDeadlineFor, type Downtime } from '../outages/periods.ts';
 
 interface Context extends BenchContext, Omit<Downtime, 'now'> {
   readonly proposal: Proposal;

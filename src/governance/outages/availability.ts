@@ -7,6 +7,7 @@ import {
   describeEvents,
   ignoreUnknown,
   instantOf,
+  laterOf,
   msOf,
   msOfDuration,
   refuse,
@@ -23,7 +24,7 @@ import { CLOSED_IN_TIME } from '../proposal-state/extensions.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import { findOutages, laterOf, listMissed, type Period } from './periods.ts';
+import { findOutages, listMissed, type Period } from './periods.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 

@@ -1,12 +1,12 @@
 // Moves a proposal's deadline after an outage. That happens when the service is back, and at the latest at the deadline.
-import { accept, decider, msOf, refuse, type Act, type Decision } from '#kernel';
+import { accept, decider, laterOf, msOf, refuse, type Act, type Decision } from '#kernel';
 import { outageWatchFlag } from '../proposal-state/extensions.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type { MakeUpForOutage } from './availability.commands.ts';
-import { currentPeriodOf, laterOf, newDeadlineFor, type Downtime, type NewDeadline, type Period } from './periods.ts';
+import { currentPeriodOf, newDeadlineFor, type Downtime, type NewDeadline, type Period } from './periods.ts';
 
 export const makeUpKey = (subject: string): string => `make up ${subject}`;
 

@@ -1,6 +1,6 @@
 // The time that people have for a vote, or for a step after it, and the new deadline if an outage or a restore took some.
 import type { Restore } from '#community';
-import { after, instantOf, msOf, msOfDuration, type Duration, type Instant } from '#kernel';
+import { after, instantOf, laterOf, msOf, msOfDuration, type Duration, type Instant } from '#kernel';
 import type { MissedPeriod } from '../proposal-state/certificate.ts';
 import {
   CLOSED_IN_TIME,
@@ -35,7 +35,6 @@ export interface Period {
   readonly beforeOpening?: MissedPeriod;
 }
 
-export const laterOf = (one: Instant, other: Instant): Instant => (one > other ? one : other);
 const lengthOf = ({ from, to }: MissedPeriod): number => msOf(to) - msOf(from);
 
 /** A wait after the vote. */

@@ -11,7 +11,8 @@ const MAX_LISTED = 2;
 function describePeriods({ words: { decisions }, say, people }: Visit, periods: readonly MissedPeriod[]): string[] {
   const { restored, down, often } = decisions.outage;
   const format = ({ from, to }: MissedPeriod) => ({ from: say.dayAndTime(from), to: say.dayAndTime(to) });
-  const isLostInRestore = ({ from }: MissedPeriod) => [...people.restore.scan()].some(({ upTo }) => upTo === from);
+  const isLostInRestore = ({ from }: MissedPeriod) =>
+    Iterator.from(people.restore.scan()).some(({ upTo }) => upTo === from);
   const outages = periods.filter((one) => !isLostInRestore(one)).map(format);
   const last = outages.at(-1);
   return [
