@@ -163,7 +163,7 @@ describe('once the clock is set, three days after the last run', () => {
   test('an answered one stays quiet until its helper turns back', async () => {
     await setClockAfter(2, true);
     await until(() => ebbing.events('alarm-joined').length > 0);
-    const [{ data }] = ebbing.events('alarm-joined') as unknown as [{ data: Resent }];
+    const data = ebbing.events('alarm-joined')[0]!.data as Resent;
     expect(data.repeats).toBe(true);
     await ebbing.pass(20 * MINUTE);
     expect(steps()).toEqual([]);

@@ -7,13 +7,13 @@ import { SimulatedClock } from '#kernel';
 import { runtimeRejections } from '#runtime';
 import { startTestService } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { readSample, unpack } from './stored-towns.ts';
+import { filesOf, unpack } from './stored-towns.ts';
 
 const data = temporaryDirectory();
 afterAll(() => data.remove());
 
 test('a start waits for the ledger, however often a read gives up on it, and earlier returns then count once', async () => {
-  const events = unpack(readSample('returned-load.json.br') as unknown as Record<string, string>, data.path);
+  const events = unpack(filesOf('returned-load.json.br'), data.path);
   const { read } = LiveViews.prototype;
   let timeouts = 0;
   jest.spyOn(LiveViews.prototype, 'read').mockImplementation(function (this: LiveViews, view, at) {

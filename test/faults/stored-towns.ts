@@ -11,8 +11,13 @@ import { differingViews } from '../support/rebuilt.ts';
 import { startTestService } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 
-export const readSample = <T>(name: string): T[] =>
+const decode = (name: string) =>
   JSON.parse(brotliDecompressSync(readFileSync(new URL(name, import.meta.url))).toString());
+
+export const readSample = <T>(name: string): T[] => decode(name);
+
+/** For a sample of one town. */
+export const filesOf = (name: string): Record<string, string> => decode(name);
 
 function listPaths(path: string, value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap((one) => listPaths(path, one));
