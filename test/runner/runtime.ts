@@ -118,8 +118,8 @@ class NativeRuntime {
   teardown(): void {
     // A spy on the product would otherwise stay for the next suite.
     this.mocker.restoreAllMocks();
-    // At the end of the process, Jest would not wait for this.
-    flushCompileCache();
+    // At the end of the process, Jest would not wait for this. It takes a tenth of a second, and later suites load little that is new.
+    if (Number.isInteger(Math.log2(suites))) flushCompileCache();
   }
 }
 
