@@ -10,6 +10,8 @@ export type PublicWhen =
   | 'enacted'
   /** If the charter lets pictures be published. */
   | 'picture'
+  /** If the charter lets outside parties be named. */
+  | 'party'
   /** If the charter publishes where material went. */
   | 'outflow'
   /** For anybody who is given a link. */

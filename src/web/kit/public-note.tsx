@@ -14,6 +14,7 @@ export function publicNoteFor({ community, words }: Visit, when: PublicWhen | un
     picture: publicityOf(community).pictures ? notes.anybody : undefined,
     outflow: areOutflowsPublic(publicityOf(community)) ? notes.anybody : undefined,
     link: notes.link,
+    party: publicityOf(community).names ? notes.anybody : undefined,
   };
   return when && byKind[when];
 }
