@@ -7,6 +7,8 @@ import {
   pickNoticeLanguage,
   readAnyName,
   PUBLIC,
+  withPartiesSeenBy,
+  type CommunitySeen,
   type CommunityShown,
   type CommunityTables,
   type ListedPerson,
@@ -65,6 +67,8 @@ export interface VisitFacts {
   readonly now: number;
   /** Undefined for a page that is shown although the community view cannot answer. */
   readonly people: CommunityTables | undefined;
+  /** The community's present tables, if `people` may be of the past. */
+  readonly peopleToday?: CommunityTables;
   /** The language that the reader has chosen for emails and pages. */
   readonly language: string | null;
   readonly refused: RefusedForm | undefined;
@@ -107,6 +111,7 @@ export class Visit {
   readonly staleSince: Instant | undefined;
   private readonly facts: VisitFacts;
   private readonly names = new Map<string, string | undefined>();
+  private peopleSeen: CommunitySeen | undefined;
   private custody: CustodyTables | undefined;
   /** Only set after the page has read `protocolStatusView` or `materialCustodyView`. */
   governance: GovernanceTables | undefined;
@@ -160,7 +165,8 @@ export class Visit {
    */
   async asItWasAt(position: number): Promise<Visit> {
     const people = await this.facts.read(communityView, position);
-    const nameOf = (id: string) => people.party.get(id)?.name ?? this.nameOf(id);
+    const { party } = this.limitParties(people);
+    const nameOf = (id: string) => party.get(id)?.name ?? this.nameOf(id);
     return new Visit({ ...this.facts, position, people, nameOf, now: 0 });
   }
 
@@ -186,9 +192,21 @@ export class Visit {
   }
 
   /** The community view's tables: members, parties and roles. @throws Rejection ViewLagging in a visit without views */
-  get people(): CommunityTables {
+  get people(): CommunitySeen {
     if (!this.facts.people) throw runtimeRejections.ViewLagging();
-    return this.facts.people;
+    return (this.peopleSeen ??= this.limitParties(this.facts.people));
+  }
+
+  /** Every page gets its parties through this, so that none can name one that the reader may not know. */
+  private limitParties(tables: CommunityTables): CommunitySeen {
+    const { facility, outsider } = this.words.people;
+    const { peopleToday = this.facts.people } = this.facts;
+    return withPartiesSeenBy(this.viewer, tables, peopleToday, (kind) => (kind === 'facility' ? facility : outsider));
+  }
+
+  private async readAt<T extends Tables>(view: View<T>, position: number | 'present'): Promise<ReaderOf<T>> {
+    const tables = await this.facts.read(view, position);
+    return view.name === communityView.name ? { ...tables, ...this.limitParties(tables as CommunityTables) } : tables;
   }
 
   /** The origin that the reader used to reach the service, such as `https://commons.example`. */
@@ -264,7 +282,7 @@ export class Visit {
    * person's name, if the reader may see it.
    */
   async read<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
-    const tables = await this.facts.read(view, this.position);
+    const tables = await this.readAt(view, this.position);
     if (view.name === protocolStatusView.name || view.name === materialCustodyView.name) await this.readNames();
     if (view.name !== protocolStatusView.name) return tables;
     return withNamesInTitles(
@@ -276,7 +294,7 @@ export class Visit {
 
   /** Reads a view as it is now, even for a page of the past, which must hide what has been withdrawn since. */
   readPresent<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
-    return this.facts.read(view, 'present');
+    return this.readAt(view, 'present');
   }
 
   /**
@@ -309,7 +327,10 @@ export class Visit {
   /** Decrypts a text. Returns undefined if its key was destroyed. */
   open = (sealed: string): string | undefined => this.facts.open(sealed);
 
-  /** The name of a party or a person, or undefined if the reader may not see it. Namesakes are told apart. */
+  /**
+   * The name of a party or a person. If the reader may not see it, a party gets a stand-in such as "an outside party",
+   * and a person undefined. Namesakes are told apart.
+   */
   nameOf(id: string): string | undefined {
     if (this.facts.nameOf) return this.facts.nameOf(id);
     if (!this.names.has(id)) this.names.set(id, this.asShown(id, this.plainNameOf(id)));
@@ -339,7 +360,9 @@ export class Visit {
 
   /** Like `name`, but capitalises the fallback for the start of a sentence. */
   capitalisedName(id: string): string {
-    return this.nameOf(id) ?? this.words.people.member.replace(/^./, (letter) => letter.toUpperCase());
+    const { member, outsider, facility } = this.words.people;
+    const name = this.name(id);
+    return [member, outsider, facility].includes(name) ? name.replace(/^./, (letter) => letter.toUpperCase()) : name;
   }
 
   /** Lists the people whose names the reader may see, sorted by name. */

@@ -89,6 +89,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       request,
       position,
       people,
+      peopleToday: present.tables,
       isPast,
       isTimeChosen: chosen !== undefined,
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
@@ -121,7 +122,9 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   /** Creates a visit for a JSON route, at the position and time that the route is reading. */
   async beginForApiRoute(request: FastifyRequest, position: number, now: Instant): Promise<Visit> {
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    return this.createVisit({ request, position, people, isPast: false, now: msOf(now), refused: undefined });
+    const { tables: peopleToday } = await this.views.read(communityView, { waitFor: position });
+    const facts = { request, position, people, peopleToday, isPast: false, now: msOf(now) };
+    return this.createVisit({ ...facts, refused: undefined });
   }
 
   private async createVisit(

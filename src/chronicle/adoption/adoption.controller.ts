@@ -2,7 +2,7 @@
 import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import type { FastifyReply } from 'fastify';
-import { communityView } from '#community';
+import { PUBLIC, readCommunitySeenBy } from '#community';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView, textsView } from '#governance';
@@ -61,7 +61,7 @@ export class AdoptionController {
     const { position, tables: texts } = await this.views.read(textsView, at);
     const then = { asOf: position };
     const [{ tables: people }, { tables: governance }, { tables: custody }, { tables: defence }] = await Promise.all([
-      this.views.read(communityView, then),
+      readCommunitySeenBy(this.views, PUBLIC, then),
       this.views.read(protocolStatusView, then),
       this.views.read(materialCustodyView, then),
       this.views.read(defenceLogView, then),

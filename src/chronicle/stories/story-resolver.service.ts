@@ -65,12 +65,13 @@ export class StoryResolver {
     language?: Language,
     viewer = PUBLIC,
   ): Promise<Resolved<S>> {
-    const publicity = await this.readPublicityRules();
+    const { tables: today } = await this.views.read(communityView, PRESENT);
+    const publicity = publicityOf(readCommunity(today));
     const readers = new Map<number, ReadView>();
     const resolveQuoteAt = async (quote: Quote, moment: number) => {
       const read = readers.get(moment) ?? this.viewReaderAt(moment);
       readers.set(moment, read);
-      return (await resolveQuote(quote, read, publicity, language)) ?? null;
+      return (await resolveQuote(quote, read, publicity, language, today)) ?? null;
     };
     const quotes = story.quotes.map(async (quote) => ({
       ...quote,

@@ -8,6 +8,7 @@ import { SELF } from './community.view.ts';
 import { qualifiesForRoll, type Admission, type FreezePoint, type MembershipState } from './membership.ts';
 import type { Office } from '../charter/offices.ts';
 import { type ProposedJoin, type FormerAffiliate, type PartyKind, type PartyStanding } from './party.ts';
+import type { CommunitySeen } from './party-sight.ts';
 import type { Purpose } from './person.ts';
 import type { ProposedName } from './renaming.ts';
 import { officeKey } from './office.ts';
@@ -95,14 +96,17 @@ export function readPersonName(
   return sealed === undefined ? null : (open(sealed) ?? null);
 }
 
-/** The name of a party, a person or the community itself, if the viewer may know it. */
+/**
+ * The name of a party, a person or the community itself, if the viewer may know it.
+ * @param tables from `withPartiesSeenBy`, if the id can be a party's
+ */
 export function readAnyName(
   tables: CommunityTables,
   id: string,
   viewer: Viewer,
   open: DecryptText,
 ): string | undefined {
-  const name = tables.party.get(id)?.name ?? readPersonName(tables, id, viewer, open);
+  const name = tables.party.get(id)?.name || readPersonName(tables, id, viewer, open);
   if (name !== null) return name;
   const self = tables.community.get(SELF);
   return self?.community === id ? self.name : undefined;
@@ -262,7 +266,7 @@ export function findOutsidePartyOf(tables: CommunityTables, person: string, posi
 }
 
 const createPartyMapper =
-  (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
+  (tables: CommunitySeen, viewer: Viewer, open: DecryptText) =>
   (row: CommunityRow<'party'>): PartyShown => {
     const { key: party, kind, name, registeredAt, standing, affiliates, formerNames, expelledBy, joinedTo } = row;
     const join = maySee(viewer, ['community']) ? tables.proposedJoin.get(party) : undefined;
@@ -273,7 +277,7 @@ const createPartyMapper =
       name,
       registeredAt,
       standing,
-      affiliates,
+      affiliates: affiliates.filter(tables.seesParty),
       formerNames,
       expelledBy,
       joinedTo,
@@ -306,9 +310,8 @@ export const listDoubles = ({ party }: Pick<CommunityTables, 'party'>, of: strin
 export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly FormerAffiliate[] =>
   party.get(of)?.formerly ?? [];
 
-/** The list of parties is public, but their representatives are not. */
 export function listParties(
-  tables: CommunityTables,
+  tables: CommunitySeen,
   viewer: Viewer,
   open: DecryptText,
   filter: Paging & { readonly kind?: PartyKind; readonly standing?: PartyStanding },
@@ -342,12 +345,12 @@ export function listAppointments(
 }
 
 export function readParty(
-  tables: CommunityTables,
+  tables: CommunitySeen,
   viewer: Viewer,
   open: DecryptText,
   party: string,
 ): PartyShown | undefined {
-  const row = tables.party.get(party);
+  const row = tables.seesParty(party) ? tables.party.get(party) : undefined;
   return row && createPartyMapper(tables, viewer, open)(row);
 }
 

@@ -198,6 +198,8 @@ export const communityTables = {
     [['kind'], ['standing'], ['kind', 'standing']],
     { text: ['name', 'formerNames'] },
   ),
+  /** The parties that a protocol or a barrier has named, keyed by party. Those stay public after they end. */
+  namedByRule: temporal({}),
   /** New names that are waiting for a second steward, keyed by party. */
   proposedName: temporal({ name: 'text', by: 'text' }),
   /** Doubles that are waiting for a second steward to join them to the party `into`, keyed by the double. */

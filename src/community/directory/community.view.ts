@@ -2,13 +2,14 @@
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
+import { partiesNamedIn } from '../charter/clause.ts';
 import { communityTables } from './community.rows.ts';
 import type { PersonErased } from './erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
 import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
 import { officesAmongRoles } from '../charter/offices.ts';
 import { officeKey } from './office.ts';
-import { partyProjection } from './party.rows.ts';
+import { markNamedByRule, partyProjection } from './party.rows.ts';
 import type { PartyEvent } from './party.ts';
 import type { PersonEvent } from './person.ts';
 import type { RegisterEvent } from '../register/register.ts';
@@ -70,7 +71,7 @@ export const communityView = view<
   | BackupRestored
 >()({
   name: 'community',
-  version: 25,
+  version: 26,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -107,10 +108,17 @@ export const communityView = view<
       rows.community.change(SELF, { charterText, charterRevision }),
     CommunityRenamed: ({ data: { name, charterRevision } }, rows) =>
       rows.community.change(SELF, { name, charterRevision }),
-    ProtocolEnacted: updateCharterRevision,
+    ProtocolEnacted(event, rows) {
+      updateCharterRevision(event, rows);
+      markNamedByRule(rows, event.data.clauses.flatMap(partiesNamedIn));
+    },
     ProtocolRepealed: updateCharterRevision,
     ProtocolEnded: updateCharterRevision,
-    BarrierRaised: updateCharterRevision,
+    BarrierRaised(event, rows) {
+      const { parties, exceptions } = event.data.scope;
+      updateCharterRevision(event, rows);
+      markNamedByRule(rows, [parties, exceptions].flat());
+    },
     BarrierLifted: updateCharterRevision,
     BarrierRestored: updateCharterRevision,
     BarrierEnded: updateCharterRevision,

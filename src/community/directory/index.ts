@@ -10,6 +10,7 @@ export * from './member-suspension.ts';
 export * from './membership.ts';
 export type { ListedPerson, NameIndex, PeopleQuery } from './name-index.service.ts';
 export * from './office.ts';
+export * from './party-sight.ts';
 export * from './party.rows.ts';
 export * from './party.ts';
 export * from './person.ts';

@@ -4,7 +4,7 @@ import { answer, Secrets, timeDependentAnswer, Views, type Answer } from '#http'
 import type { Viewer } from '#kernel';
 import { KeyFileDamaged, KeyMissing, SealBroken, type Page } from '#runtime';
 import { readAnyName } from './community.queries.ts';
-import { communityView } from './community.view.ts';
+import { readCommunitySeenBy } from './party-sight.ts';
 
 type Ids<K extends string> = Readonly<Record<K, string | null>>;
 type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
@@ -42,7 +42,7 @@ export class Names {
     viewer: Viewer,
     columns: readonly K[],
   ): Promise<<R extends Ids<K>>(row: R) => Named<R>> {
-    const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const { tables } = await readCommunitySeenBy(this.views, viewer, { asOf: position, waitFor: position });
     const known = new Map<string, string | undefined>();
     const nameEntriesFor = (column: K, id: string | null): [K, string][] => {
       if (id === null) return [];

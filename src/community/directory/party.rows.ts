@@ -13,6 +13,10 @@ function dropProposedName({ proposedName }: Rows, party: string): void {
   if (proposedName.current(party)) proposedName.close(party);
 }
 
+export function markNamedByRule({ party, namedByRule }: Rows, ids: readonly string[]): void {
+  for (const id of ids) if (party.current(id) && !namedByRule.current(id)) namedByRule.open(id, {});
+}
+
 function retireParty(rows: Rows, party: string, joinedTo: string | null): void {
   rows.party.change(party, { standing: 'retired', joinedTo });
   dropProposedName(rows, party);

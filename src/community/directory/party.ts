@@ -64,19 +64,30 @@ export type PartyEvent =
   | Event<'AffiliateStruckOff', { readonly party: PartyId; readonly affiliate: PartyId }>
   | Event<'RepresentativeRemoved', { readonly party: PartyId; readonly person: PersonId }>;
 
+/** An entry keeps a name for good, so none is public. Others read a party's present name, where `party-sight.ts` allows. */
+const membersAndParty = ({ party }: { readonly party: PartyId }) => ['community', { party }] as const;
+
+/** The result of a vote has no name in it, and is as public as that vote. */
+const readersOfVote = ({ party, proposal }: { readonly party: PartyId; readonly proposal: string }) =>
+  [{ decision: proposal }, { party }] as const;
+
 export const partyEvents = describeEvents<PartyEvent>({
-  PartyRegistered: { wire: 'community.party-registered.v1', visibility: 'public' },
-  PartyRenamed: { wire: 'community.party-renamed.v1', visibility: 'public' },
+  PartyRegistered: { wire: 'community.party-registered.v1', visibility: membersAndParty },
+  PartyRenamed: { wire: 'community.party-renamed.v1', visibility: membersAndParty },
   PartyNameProposed: { wire: 'community.party-name-proposed.v1', visibility: 'community' },
   PartyNameKept: { wire: 'community.party-name-kept.v1', visibility: 'community' },
-  PartyRetired: { wire: 'community.party-retired.v1', visibility: 'public' },
+  PartyRetired: { wire: 'community.party-retired.v1', visibility: membersAndParty },
   PartyJoinProposed: { wire: 'community.party-join-proposed.v1', visibility: 'community' },
   PartyKeptApart: { wire: 'community.party-kept-apart.v1', visibility: 'community' },
-  PartyJoined: { wire: 'community.party-joined.v1', visibility: 'public', touches: ({ into }) => [partyStream(into)] },
-  PartyAllied: { wire: 'community.party-allied.v1', visibility: 'public' },
-  PartyExpelled: { wire: 'community.party-expelled.v1', visibility: 'public' },
-  AffiliateDeclared: { wire: 'community.affiliate-declared.v1', visibility: 'public' },
-  AffiliateStruckOff: { wire: 'community.affiliate-struck-off.v1', visibility: 'public' },
+  PartyJoined: {
+    wire: 'community.party-joined.v1',
+    visibility: membersAndParty,
+    touches: ({ into }) => [partyStream(into)],
+  },
+  PartyAllied: { wire: 'community.party-allied.v1', visibility: readersOfVote },
+  PartyExpelled: { wire: 'community.party-expelled.v1', visibility: readersOfVote },
+  AffiliateDeclared: { wire: 'community.affiliate-declared.v1', visibility: membersAndParty },
+  AffiliateStruckOff: { wire: 'community.affiliate-struck-off.v1', visibility: membersAndParty },
   RepresentativeAppointed: {
     wire: 'community.representative-appointed.v1',
     visibility: ({ party, person }) => ['community', { party }, { person }],

@@ -26,6 +26,7 @@ import {
 } from '#http';
 import { toListOptions } from '#runtime';
 import { readMember, listMembers, listParties, readParty } from '../directory/community.queries.ts';
+import { readCommunitySeenBy } from '../directory/party-sight.ts';
 import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { InviteRepresentative } from '../people/invitation.commands.ts';
@@ -137,7 +138,10 @@ const PARTY = responseSchemaFromRow(
     },
     name: 'The party’s name.',
     registeredAt: 'When the party was registered.',
-    formerNames: { ...arraySchemaOf({ type: 'string' }), description: 'The names it had before, oldest first.' },
+    formerNames: {
+      ...arraySchemaOf({ type: 'string' }),
+      description: 'The names it had before, oldest first. Empty except for members and the party itself.',
+    },
     expelledBy: 'Id of the proposal that expelled it, if one did.',
     joinedTo: 'If it was retired as a second entry of another party, that party’s id.',
   }),
@@ -270,11 +274,13 @@ export class PartyController {
   @Public()
   @Describes(
     'List parties: outsiders, carriers and facilities',
-    'Only members and the party itself see its representatives.',
+    'Members see them all. Anybody sees those that a protocol or a barrier names and, if the charter publishes ' +
+      'names, every outside party that is not retired. A representative also sees their own, the facilities and ' +
+      'the carriers. Only members and the party itself see its representatives and former names.',
   )
   @Answers('Party', PARTY, 'page')
   async list(@Reading() at: Reading, @Listing(PartyFilter) filter: PartyFilter, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(communityView, at);
+    const { position, tables } = await readCommunitySeenBy(this.views, viewer, at);
     return answer(
       position,
       listParties(tables, viewer, (sealed) => this.secrets.open(sealed), toListOptions(filter)),
@@ -286,7 +292,7 @@ export class PartyController {
   @Describes('Get a party')
   @Answers('Party', PARTY)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(communityView, at);
+    const { position, tables } = await readCommunitySeenBy(this.views, viewer, at);
     return answer(
       position,
       readParty(tables, viewer, (sealed) => this.secrets.open(sealed), party) ?? notFound('party', party),

@@ -9,7 +9,7 @@ export class RegisterParty {
 
   @Doc('Name of the organisation or place.')
   @IsText(200)
-  @PublicText()
+  @PublicText('party')
   readonly name!: string;
 }
 
@@ -19,7 +19,7 @@ export class RenameParty {
 
   @Doc('The party’s correct name.')
   @IsText(200)
-  @PublicText()
+  @PublicText('party')
   readonly name!: string;
 }
 

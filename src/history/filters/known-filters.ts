@@ -60,7 +60,7 @@ async function isKnownRule(rule: string, read: ReadView, viewer: Viewer): Promis
   return wasEnacted || hasProposal(read, viewer, { protocol: rule });
 }
 
-/** Parties are public. People are known to members, to themselves, and to all who see a proposal or lot of theirs. */
+/** A party's id tells nothing. People are known to members, to themselves, and to all who see a proposal or lot of theirs. */
 async function isKnownParty(id: string, read: ReadView, viewer: Viewer): Promise<boolean> {
   const people = await read(communityView);
   if (people.party.get(id) || readCommunity(people)?.community === id) return true;

@@ -114,6 +114,8 @@ export const people = {
   said: message<{ text: string }>('“{text}”'),
   somebody: 'somebody',
   member: 'a member',
+  outsider: 'an outside party',
+  facility: 'one of our facilities',
   you: 'you',
   left: message<{ name: string }>('{name} (no longer a member)'),
   withoutSignIn: {

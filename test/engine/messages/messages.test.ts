@@ -31,13 +31,13 @@ describe('a message', () => {
 });
 
 describe('a German stand-in for a name', () => {
-  const { people, stories, defence, today } = wordsIn('de');
+  const { people, defence, today } = wordsIn('de');
 
   test.each([
     [people.member, 'einem Mitglied'],
     [people.somebody, 'jemandem'],
-    [stories.quote.outsider, 'einem Partner von außen'],
-    [stories.quote.facility, 'einer unserer Anlagen'],
+    [people.outsider, 'einem Partner von außen'],
+    [people.facility, 'einer unserer Anlagen'],
     [`Ada, ${people.member} und ${people.member}`, 'Ada, einem Mitglied und einem Mitglied'],
     ['ein Mitgliederverein', 'ein Mitgliederverein'],
   ])('"%s" is "%s" after "von"', (name, declined) => {

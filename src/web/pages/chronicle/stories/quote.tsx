@@ -22,8 +22,8 @@ const CHOICES = ['yes', 'no', 'abstain'] as const;
 export function withPublicNames(visit: Visit, namesParties: boolean): Visit {
   const { people, words } = visit;
   return visit.withNames((id) => {
-    if (!isOutsideParty(people, id)) return people.party.get(id) ? words.stories.quote.facility : words.people.member;
-    return (namesParties && people.party.get(id)?.name) || words.stories.quote.outsider;
+    if (!isOutsideParty(people, id)) return people.party.get(id) ? words.people.facility : words.people.member;
+    return (namesParties && people.party.get(id)?.name) || words.people.outsider;
   });
 }
 

@@ -51,8 +51,6 @@ export const stories = {
       upheld: 'A complaint about this refusal was upheld.',
       rejected: 'A complaint about this refusal was rejected.',
     },
-    outsider: 'an outside party',
-    facility: 'one of our facilities',
     withheld: 'The community has since decided not to make such figures public.',
     withheldFigure: '(figure not public)',
     open: 'Open it as it was then',

@@ -41,8 +41,7 @@ export const founding = {
   keepers: 'The founders are keepers too',
   keepersHint: 'Keepers weigh material in, and sell it or hand it over.',
   publicity: 'What may you show the public?',
-  publicityHint:
-    'In stories, reports and live pages. The public record always lists the outside parties you register. Where material is stored is never published.',
+  publicityHint: 'In stories, reports and live pages. Where material is stored is never published.',
   readRules: 'Read the charter',
   nextSteps: 'See the next steps',
   begin: 'Start the community',

@@ -1,4 +1,4 @@
-// Finds parties by their present and former names, which are public.
+// Finds parties by the present and former names that the reader may see.
 import type { Finder } from '#web/finder.ts';
 
 export const finder: Finder = {

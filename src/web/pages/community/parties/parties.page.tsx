@@ -1,5 +1,6 @@
 // Lists the outside parties. The community's own facilities, and parties entered by mistake, are folded away.
-import { registrablePartyKinds, isActiveParty, type PartyKind, type PartyShown } from '#community';
+import { registrablePartyKinds, isActiveParty, publicityOf, type PartyKind, type PartyShown } from '#community';
+import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
@@ -57,7 +58,7 @@ export function AddPartyPage({ visit }: { readonly visit: Visit }) {
       </Headline>
       <ErrorSummary visit={visit} labels={{ name: words.name, kind: words.kind }} />
       <PostForm action="/parties">
-        <Field visit={visit} name="name" label={words.name} publicWhen="always" autocomplete="off" required />
+        <Field visit={visit} name="name" label={words.name} publicWhen="party" autocomplete="off" required />
         <NameQuestion visit={visit} />
         {kinds.length > 1 ? (
           <Radios
@@ -116,9 +117,15 @@ export function PartiesPage({
     search !== '' || people.party.count() - people.party.count({ kind: 'facility' }) > MAX_WITHOUT_SEARCH;
   return (
     <>
-      <Headline detail={search === '' && others.length === 0 && words.none} actions={actions}>
-        <b>{who}</b> {deal}
-      </Headline>
+      {readsCommunity(viewer) || publicityOf(visit.community).names ? (
+        <Headline detail={search === '' && others.length === 0 && words.none} actions={actions}>
+          <b>{who}</b> {deal}
+        </Headline>
+      ) : (
+        <Headline detail={words.onlySome} actions={actions}>
+          <b>{words.title}</b>
+        </Headline>
+      )}
       {(hasSearch || others.length > 0) && (
         <section>
           {hasSearch && <SearchForm visit={visit} path="/parties" label={words.search} />}

@@ -10,6 +10,7 @@ export const parties = {
     '{count, plural, =0 {deals with us yet.} =1 {deals with us.} other {deal with us.}}',
   ),
   none: 'Outside parties are buyers, carriers and others who take our material. Stewards and keepers add them here.',
+  onlySome: 'Only members can see everybody we deal with. Anybody can see a party that a protocol or a barrier names.',
   search: 'Find by name',
   own: 'Our facilities',
   carrier: 'Carrier',
@@ -58,8 +59,7 @@ export const parties = {
   declare: {
     title: 'Add an affiliate',
     fields: { affiliate: { label: 'Which party is it affiliated with?' } },
-    consequence:
-      'What the affiliate takes will count towards this party’s quotas. Everybody can see that they are affiliated.',
+    consequence: 'What the affiliate takes will count towards this party’s quotas.',
     submit: 'Add the affiliate',
   },
   ally: 'Propose making it an ally',
@@ -69,7 +69,7 @@ export const parties = {
     title: 'Correct the name',
     fields: { name: { label: 'The correct name' } },
     consequence:
-      'The former name stays visible on its page. If a protocol names this party, a second steward has to confirm the change.',
+      'Members and the party itself still see the former name. If a protocol names this party, a second steward has to confirm the change.',
     submit: 'Save the name',
   },
   proposed: {

@@ -1,7 +1,7 @@
 // Joining by invitation, from opening the link or QR code to being signed in.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { readOpenInvitation, type InvitationEvent, type InvitationShown } from '#community';
+import { communityView, readOpenInvitation, type InvitationEvent, type InvitationShown } from '#community';
 import { AcceptCharter } from '#community/founding/founding.commands.ts';
 import { EnterContact } from '#community/people/contact.commands.ts';
 import { SignIn } from '#community/people/sign-in.commands.ts';
@@ -17,6 +17,7 @@ import {
   OpenIdIssuer,
   Public,
   SeeOther,
+  Views,
   type Html,
 } from '#http';
 import { Acceptances } from '#community/people/acceptances.service.ts';
@@ -35,10 +36,6 @@ const FIRST_PAGES = { founder: '/founding', member: '/my-page', representative: 
 
 type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
 
-function toInvitationOffer(visit: Visit, { invitation, purpose, party, expiresAt }: InvitationShown): Offer {
-  return { invitation, purpose, party: party === null ? undefined : visit.people.party.get(party)?.name, expiresAt };
-}
-
 @Controller()
 export class JoiningPages {
   constructor(
@@ -49,6 +46,7 @@ export class JoiningPages {
     private readonly signIns: BrowserSignIns,
     private readonly pages: Pages,
     private readonly visits: Visits,
+    private readonly views: Views,
     private readonly acceptances: Acceptances,
     @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
   ) {}
@@ -73,7 +71,7 @@ export class JoiningPages {
     // A reader who is signed in with an external account but has not joined yet has no name here.
     const name = person === undefined || !linked ? undefined : (visit.plainNameOf(person) ?? '');
     if (name !== undefined && row.purpose !== 'representative') return renderPage(AlreadyJoinedPage({ visit, name }));
-    const offer = toInvitationOffer(visit, row);
+    const offer = await this.readOffer(row);
     const deeds = readPublicFigures(await visit.read(protocolStatusView));
     return renderPage(
       JoinPage({
@@ -86,6 +84,12 @@ export class JoiningPages {
         account: person === undefined ? this.account?.name : undefined,
       }),
     );
+  }
+
+  /** Whoever is invited to act for a party learns its name, which a visit would keep from them. */
+  private async readOffer({ invitation, purpose, party, expiresAt }: InvitationShown): Promise<Offer> {
+    const { tables } = await this.views.read(communityView);
+    return { invitation, purpose, party: party === null ? undefined : tables.party.get(party)?.name, expiresAt };
   }
 
   @Form('join/:invitation', 'join')

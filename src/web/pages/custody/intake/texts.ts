@@ -123,7 +123,7 @@ export const intake = {
     ownership: 'They become its owner',
     hasLeft: 'It is leaving now, or has left',
     newParty: 'A new buyer…',
-    partyName: 'Name of the business or organisation (public)',
+    partyName: 'Name of the business or organisation',
     noAccount: 'They have no account, so they need not accept it.',
     hasLeftHint:
       'If this is ticked and the entry is refused, it stays on record under Open matters. If a rule forbids the sale, it is reported to the stewards.',

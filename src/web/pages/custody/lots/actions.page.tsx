@@ -109,7 +109,7 @@ export function RecipientField({ visit, recipients }: RecipientProps) {
             )}
           </select>
         </div>
-        <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />
+        <Field visit={visit} name="newParty" label={words.newName} publicWhen="party" autocomplete="off" />
       </div>
       <NameQuestion visit={visit} />
       <ExpulsionLinks visit={visit} />

@@ -9,7 +9,6 @@ export const sales = {
   sale: {
     title: 'Sell or give away',
     to: 'Who gets it?',
-    toHint: 'Buyers’ names are public. For a private person, choose the shared entry for private buyers.',
     holderOnly: 'While somebody else holds this lot, only they can buy it.',
     other: 'A new buyer…',
     name: 'Name of the business or organisation',

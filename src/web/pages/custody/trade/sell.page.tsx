@@ -35,7 +35,6 @@ export function BuyerField({ visit, buyers, members }: SellForm) {
     <>
       <SelectOrNew
         {...who}
-        hint={words.toHint}
         options={[
           ['', visit.words.materials.offer.choose],
           ...listed,
@@ -44,7 +43,7 @@ export function BuyerField({ visit, buyers, members }: SellForm) {
         other={words.other}
         newName="newParty"
         newLabel={words.name}
-        publicWhen="always"
+        publicWhen="party"
       />
       <NameQuestion visit={visit} />
       <ExpulsionLinks visit={visit} />

@@ -116,12 +116,19 @@ class SentenceBuilder {
     const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
     const signed = this.isConfirmation() ? record.confirmedBy : record.enteredBy;
     return [
-      first === people.somebody ? record.somebody : first,
+      this.capitaliseStandIn(first),
       ...rest,
       ...additions.flatMap((parts) => (isFilled(parts) ? [' ', ...parts] : [])),
       ...(WITH_REASON.includes(type) && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
       ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
+  }
+
+  private capitaliseStandIn(part: Part): Part {
+    const { record, people } = this.visit.words;
+    if (part === people.somebody) return record.somebody;
+    const isParty = part === people.outsider || part === people.facility;
+    return isParty ? part.replace(/^./, (letter) => letter.toUpperCase()) : part;
   }
 
   /** Whether the event names whose entry it is, and somebody else's command wrote it. */

@@ -1,5 +1,5 @@
 // The fields of each kind of measure that can stand alone, or be one of several options.
-import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office, findOutsidePartyOf } from '#community';
+import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office, findOutsidePartyOf, publicityOf } from '#community';
 import { after, type Instant } from '#kernel';
 import { listTermEnds } from '#governance/calendar/terms.ts';
 import { MAX_LEAD_TO_TERM, type SingleMeasure } from '#governance/proposal-state/measure.ts';
@@ -133,7 +133,7 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>
       groupInput(sheet, {
-        name: textInput(sheet, { label: words.partyName, publicWhen: 'enacted' }, 200),
+        name: textInput(sheet, { label: words.partyName, publicWhen: publicityOf(sheet.visit.community).names ? 'enacted' : 'decision' }, 200),
         partyKind: radioInput(sheet, { label: words.partyKind.label }, partyKinds, 'external'),
       }),
     'ally-party': inputWithSubject('ally-party'),

@@ -1,5 +1,5 @@
 // Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
-import { registrablePartyKinds } from '#community';
+import { publicityOf, registrablePartyKinds } from '#community';
 import { RegisterParty } from '#community/parties/party.commands.ts';
 import { nameKeyOf } from '#engine/kernel/names';
 import { edgeRejections, rejectionOf, toValidatedCommand } from '#http';
@@ -115,7 +115,7 @@ export function AdditionFields({
         {...field('name')}
         label={words.name}
         hint={words.hint}
-        publicWhen="always"
+        publicWhen={what === 'material' || publicityOf(visit.community).names ? 'always' : 'enacted'}
         autofocus={sheet.isJustAdded(fields)}
       />
       {what === 'material' && (
