@@ -65,7 +65,7 @@ export interface EventDescription<Data> {
   readonly withheld?: readonly (keyof Data & string)[];
   /** Our notes and sources. Of those who may see the event, only members, auditors and its actor read these. */
   readonly internal?: readonly (keyof Data & string)[];
-  /** If set, only members, auditors and these parties read the event's `location` and `place`. */
+  /** If set, only members, auditors and these parties read the event's `location`, `place` and `entered.place`. */
   readonly placeOf?: (data: Data) => readonly string[];
   /** Other streams whose folds also see this event. The command's binding must load each of them. */
   readonly touches?: (data: Data) => readonly string[];
@@ -86,10 +86,17 @@ export function describeEvents<E extends Event>(descriptions: EventDescriptions<
 
 const WIRE_NAME = /^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/;
 
-export const withoutProperties = (data: unknown, names: readonly string[]): unknown =>
-  names.length === 0
-    ? data
-    : Object.fromEntries(Object.entries(data as object).filter(([name]) => !names.includes(name)));
+/** @param names a name such as `entered.place` stands for a nested property */
+export function withoutProperties(data: unknown, names: readonly string[]): unknown {
+  if (names.length === 0) return data;
+  const namesInside = (outer: string) =>
+    names.flatMap((name) => (name.startsWith(`${outer}.`) ? name.slice(outer.length + 1) : []));
+  const kept = Object.entries(data as object).filter(([name]) => !names.includes(name));
+  return Object.fromEntries(kept.map(([name, value]) => [name, withoutProperties(value, namesInside(name))]));
+}
+
+const hasProperty = (data: unknown, name: string): boolean =>
+  name.split('.').reduce((value, step) => Object(value)[step], data) !== undefined;
 
 interface Decoding {
   readonly type: string;
@@ -151,8 +158,8 @@ export class EventCatalogue {
     const holders = placeOf?.(data as never).map((party) => ({ party }));
     return [
       ...(actor !== undefined && actor === viewer.person ? [] : internal),
-      ...(holders && !maySee(viewer, holders) ? ['location', 'place'] : []),
-    ].filter((name) => name in (data as object));
+      ...(holders && !maySee(viewer, holders) ? ['location', 'place', 'entered.place'] : []),
+    ].filter((name) => hasProperty(data, name));
   }
 
   /** An event's data without its `withheld` properties and, for a viewer, without those that are internal. */
