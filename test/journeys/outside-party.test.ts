@@ -208,9 +208,9 @@ describe('given a protocol that makes silk untouchable', () => {
 });
 
 describe('given a party that people vote on', () => {
-  const ferryman = async (...known: number[]) => (await town.anybody.reads(`/parties/${ferry}`, ...known)).body;
+  const ferryman = async (...known: number[]) => (await town.zara.reads(`/parties/${ferry}`, ...known)).body;
 
-  test('when it is made an ally, then everybody can see that, and it cannot be made one twice', async () => {
+  test('when it is made an ally, then members can see that, and it cannot be made one twice', async () => {
     const { closed, page } = await town.decides({ kind: 'ally-party', party: ferry });
     expect(page.state).toBe('enacted');
     expect(await ferryman(closed)).toMatchObject({ name: 'Ferry', standing: 'allied' });
@@ -243,7 +243,7 @@ describe('given a party that people vote on', () => {
   test('when a party is registered by vote, then it is on the books like any other', async () => {
     const { closed, page } = await town.decides({ kind: 'register-party', partyKind: 'carrier', name: 'Barges' });
     expect(page.state).toBe('enacted');
-    const { rows } = (await town.anybody.reads('/parties?kind=carrier&standing=registered', closed)).body;
+    const { rows } = (await town.zara.reads('/parties?kind=carrier&standing=registered', closed)).body;
     expect(rows).toMatchObject([{ name: 'Barges' }]);
   });
 });

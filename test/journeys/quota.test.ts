@@ -80,7 +80,7 @@ describe('given a museum that wants silk, and an annex that belongs to it', () =
     const declared = await declares(town.zara, annex);
     expect(told(declared)).toBe('200 AffiliateDeclared');
     expect(told(await declares(town.zara, annex))).toBe('409 AffiliatedAlready');
-    expect((await town.anybody.reads(`/parties/${museum}`, declared)).body.affiliates).toEqual([annex]);
+    expect((await town.zara.reads(`/parties/${museum}`, declared)).body.affiliates).toEqual([annex]);
     const strikes = () => town.zara.deletes(`/parties/${museum}/affiliates/${annex}`);
     expect([told(await strikes()), told(await strikes()), told(await declares(town.zara, annex))]).toEqual([
       '200 AffiliateStruckOff',

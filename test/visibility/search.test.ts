@@ -170,9 +170,9 @@ async function marksOnOwnPages(reader: string, moment = ''): Promise<string[]> {
 }
 
 const marks = (...lists: readonly string[]): string[] => lists.join(' ').split(' ').toSorted();
-const PUBLIC = 'barrier material party protocol story';
+const PUBLIC = 'barrier material protocol story';
 const DECISIONS = 'admitted agreed ally decided item later meeting note';
-const INTERNAL = 'depot draft incident lot offered person place prose';
+const INTERNAL = 'depot draft incident lot offered party person place prose';
 
 function testReaders(expected: Readonly<Record<string, readonly string[]>>): void {
   test.each(Object.keys(expected))('the %s finds what their pages show, now and in the past', async (reader) => {

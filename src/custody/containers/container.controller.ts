@@ -39,7 +39,7 @@ const containerRow = rowOf(
   containersView.tables.container,
   {
     key: { format: 'uuid', description: 'The container’s id.' },
-    name: 'What people call the container.',
+    name: 'What people call the container; empty for an outside party that did not name it.',
     custodian: 'Id of the party that holds it.',
     place: 'Id of the place where it is; null if an outside party took it without naming one.',
     location: 'The name of that place, or of the last one known.',

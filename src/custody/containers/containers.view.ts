@@ -12,6 +12,8 @@ const tables = {
     offer: 'text?',
     offeredTo: 'text?',
   }),
+  /** Who held each container when it got its name, keyed by container id. */
+  namer: temporal({ party: 'text' }),
   /** The container that each packed lot is in, keyed by lot id. */
   packed: temporal({ container: 'text' }, [['container']]),
   /** How many of each container's lots are on offer, keyed by container id. */
@@ -37,11 +39,12 @@ function updateContainerCustodian(rows: Rows, lot: string, custodian: string): v
 
 export const containersView = view<ContainerEvent | AnyLotEvent>()({
   name: 'containers',
-  version: 2,
+  version: 3,
   tables,
   project: {
     ContainerRegistered({ data: { container, ...row } }, rows) {
       rows.container.open(container, { ...row, offer: null, offeredTo: null });
+      rows.namer.open(container, { party: row.custodian });
       rows.offered.open(container, { lots: 0 });
     },
     ContainerMoved: ({ data: { container, place, location } }, rows) =>

@@ -336,7 +336,12 @@ export const lotEvents = describeEvents<LotEvent>({
     internal: ['provenance', 'ticket', 'instrument'],
     placeOf: ({ custodian }) => [custodian],
   },
-  CustodyOffered: { wire: 'custody.custody-offered.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  CustodyOffered: {
+    wire: 'custody.custody-offered.v1',
+    touches: touchesLotStream,
+    visibility: whoMaySeeTransferEvent,
+    placeOf: ({ to }) => [to],
+  },
   TransferConfirmed: {
     wire: 'custody.transfer-confirmed.v1',
     touches: touchesLotStream,

@@ -43,7 +43,12 @@ const touches = ({ lot }: { readonly lot: LotId }) => [remediesStream(lot)];
 
 export const remedyEvents = describeEvents<RemedyEvent>({
   RemedyOpened: { wire: 'custody.remedy-opened.v1', visibility: 'community', touches },
-  RemedyClosed: { wire: 'custody.remedy-closed.v1', visibility: ({ parties }) => membersAnd(...parties), touches },
+  RemedyClosed: {
+    wire: 'custody.remedy-closed.v1',
+    visibility: ({ parties }) => membersAnd(...parties),
+    internal: ['note'],
+    touches,
+  },
 });
 
 /** A lot's open remedies. */

@@ -75,7 +75,7 @@ export class GiveCaseOpinion extends OnCase {
 }
 
 export class CloseRemedy extends OnCase {
-  @Doc('What was done, or why nothing is left to do. Members and the parties to the case can read it.')
+  @Doc('What was done, or why nothing is left to do. Outside parties cannot read it.')
   @IsText(2_000)
   readonly note!: string;
 }

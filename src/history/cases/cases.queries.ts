@@ -1,8 +1,9 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
 import { listPersonalWordings } from '#community';
 import { membersAnd } from '#custody';
+import { readsNotesOf } from '#custody/material-custody/redacting.ts';
 import { maySee, type Viewer } from '#kernel';
-import { readVisiblePage, toPageOptions, type Page, type ReaderOf, type RequestedPage } from '#runtime';
+import { mapPage, readVisiblePage, toPageOptions, type Page, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CaseState } from './case.ts';
 import type { casesView } from './cases.view.ts';
 
@@ -19,11 +20,16 @@ export type StatementRow = Omit<RowIn<'statement'>, 'statement'> & {
 
 const audienceOf = ({ parties }: CaseRow) => membersAnd(...parties);
 
+function redactClosure(viewer: Viewer, row: CaseRow): CaseRow {
+  const { remedyClosure: closure } = row;
+  return !closure || readsNotesOf(viewer, closure.by) ? row : { ...row, remedyClosure: { ...closure, note: null } };
+}
+
 export const judgesOf = ({ judges }: CaseRow): readonly string[] => judges ?? [];
 
 export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRow | undefined {
   const row = tables.case.get(id);
-  return row && maySee(viewer, audienceOf(row)) ? row : undefined;
+  return row && maySee(viewer, audienceOf(row)) ? redactClosure(viewer, row) : undefined;
 }
 
 /** A page of the cases that the viewer may see, newest first. */
@@ -34,7 +40,9 @@ export const listCases = (
   asked: RequestedPage = {},
 ): Page<CaseRow> =>
   readVisiblePage(viewer, audienceOf, (later) =>
-    tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }),
+    mapPage(tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }), (row) =>
+      redactClosure(viewer, row),
+    ),
   );
 
 /** Whoever stepped aside from any case about a handover, lot or refusal, or spoke in one. They are not drawn for it. */

@@ -43,7 +43,10 @@ export const caseRow = rowOf(casesView.tables.case, {
     ...objectOf<RemedyClosure>({
       by: text('Id of the judge.'),
       at: instant('When they said so.'),
-      note: text('What was done, or why nothing was left to do.'),
+      note: {
+        type: ['string', 'null'],
+        description: 'What was done, or why nothing was left to do; null for an outside party.',
+      },
     }),
     description: 'Set once a judge has said that the ruling is carried out.',
   },

@@ -16,7 +16,8 @@ export interface CaseOpinion {
 export interface RemedyClosure {
   readonly by: string;
   readonly at: Instant;
-  readonly note: string;
+  /** Null for a reader from outside. */
+  readonly note: string | null;
 }
 
 const tables = {

@@ -16,6 +16,7 @@ import {
   listParties,
   readParty,
   PUBLIC,
+  withPartiesSeenBy,
   type CharterEvent,
   type InvitationEvent,
   type MembershipEvent,
@@ -240,7 +241,9 @@ describe('visibility', () => {
   });
 
   test('a party’s representatives are shown to members and to the party', () => {
-    expect(readParty(tables, PUBLIC, open, 'acme')).toEqual({
+    // Even a reader who may know the party does not get them.
+    const seen = withPartiesSeenBy(member, tables);
+    expect(readParty(seen, PUBLIC, open, 'acme')).toEqual({
       party: 'acme',
       formerNames: [],
       expelledBy: null,
@@ -252,14 +255,14 @@ describe('visibility', () => {
       affiliates: [],
     });
     for (const viewer of [member, representative]) {
-      expect(readParty(tables, viewer, open, 'acme')?.representatives).toEqual([
+      expect(readParty(seen, viewer, open, 'acme')?.representatives).toEqual([
         { person: RHEA, name: `name of ${RHEA}`, scope: ['requests'], until: NEXT_MONTH },
       ]);
     }
-    expect(listParties(tables, applicant, open, { kind: 'external' }).rows).toEqual([
+    expect(listParties(seen, applicant, open, { kind: 'external' }).rows).toEqual([
       expect.not.objectContaining({ representatives: expect.anything() }),
     ]);
-    expect(readParty(tables, member, open, 'nobody')).toBeUndefined();
+    expect(readParty(seen, member, open, 'nobody')).toBeUndefined();
   });
 
   test('officers see all open invitations, and others see the ones they issued', () => {

@@ -1,25 +1,27 @@
 // A tour of outside parties: their representatives, affiliates, names and standing.
 import { randomUUID } from 'node:crypto';
-import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
+
+const MEMBERS_AND_PARTY = { ...MEMBERS, parties: ['party'] };
 
 export const parties: CastTour = {
   sight: {
-    PartyRegistered: EVERYBODY,
-    PartyAllied: EVERYBODY,
-    PartyExpelled: EVERYBODY,
-    PartyRenamed: EVERYBODY,
-    PartyRetired: EVERYBODY,
+    PartyRegistered: MEMBERS_AND_PARTY,
+    PartyAllied: { ...DECISION_READERS, parties: ['party'] },
+    PartyExpelled: { ...DECISION_READERS, parties: ['party'] },
+    PartyRenamed: MEMBERS_AND_PARTY,
+    PartyRetired: MEMBERS_AND_PARTY,
     PartyNameProposed: MEMBERS,
     PartyNameKept: MEMBERS,
     PartyJoinProposed: MEMBERS,
     PartyKeptApart: MEMBERS,
-    PartyJoined: EVERYBODY,
+    PartyJoined: MEMBERS_AND_PARTY,
     TakingsCarriedOver: MEMBERS,
-    AffiliateDeclared: EVERYBODY,
-    AffiliateStruckOff: EVERYBODY,
-    RepresentativeAppointed: { ...MEMBERS, parties: ['party'], persons: ['person'] },
-    RepresentativeRemoved: { ...MEMBERS, parties: ['party'], persons: ['person'] },
+    AffiliateDeclared: MEMBERS_AND_PARTY,
+    AffiliateStruckOff: MEMBERS_AND_PARTY,
+    RepresentativeAppointed: { ...MEMBERS_AND_PARTY, persons: ['person'] },
+    RepresentativeRemoved: { ...MEMBERS_AND_PARTY, persons: ['person'] },
   },
 
   async walk(town) {
@@ -29,7 +31,6 @@ export const parties: CastTour = {
     const vern = await town.representative(party, 'Vern');
     await refuses('InvalidTerm', zara, `POST ${path}/invitations`, { scope: ['requests'], until: town.in({}) });
     await readsAll(zara, '/parties?kind=external', path);
-    await readsAll(anybody, '/parties', path);
     await readsAll(vern, '/members');
     await does(zara, `DELETE ${path}/representatives/${vern.id}`);
     await refuses('NotRepresented', zara, `DELETE ${path}/representatives/${vern.id}`);
@@ -59,6 +60,7 @@ export const parties: CastTour = {
       { kind: 'expel-party', party: affiliate },
       { kind: 'adopt-protocol', protocol: 'no-chips', clauses },
     );
+    await readsAll(anybody, '/parties', path);
     // A protocol names the party, so a new name waits for a second steward, who prefers the old one.
     await does(zara, `PUT ${path}/name`, { name: 'Something else' });
     await does(oren, `PUT ${path}/name`, { name: 'Chipworks Ltd' });

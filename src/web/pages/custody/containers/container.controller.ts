@@ -13,7 +13,6 @@ import {
   WithdrawContainer,
 } from '#custody/containers/container.commands.ts';
 import {
-  containerById,
   listVisibleContainers,
   lotsInside,
   type ContainerRow,
@@ -47,6 +46,7 @@ import { ChosenRecipient, InlineRegistration, ChosenPlace, ownerOfNewPlace } fro
 import { listRecipients } from '../lots/recipients.ts';
 import { loadRuleRefusal } from '../enforcement/refusal.ts';
 import { ContainerPage } from './container.page.tsx';
+import { readContainer, withNameOrNumber } from './named.ts';
 import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
 import { isRecordedOnBehalf, isSale } from '../recorded-handovers/handover-options.ts';
@@ -67,7 +67,7 @@ function pathAfterHandover(visit: Visit, taken: RecordContainerAcceptance, done:
 
 async function requireContainerFromPath(visit: Visit): Promise<ContainerRow> {
   const id = visit.params['container'] ?? '';
-  return containerById(await visit.read(containersView), visit.viewer, id) ?? notFound('container', id);
+  return (await readContainer(visit, id)) ?? notFound('container', id);
 }
 
 @Controller('containers')
@@ -84,7 +84,7 @@ export class ContainerPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const tables = await visit.read(containersView);
     const page = listVisibleContainers(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
-    const rows = page.rows.map((row) => ({ ...row, lots: tables.packed.count({ container: row.key }) }));
+    const rows = page.rows.map((row) => ({ ...withNameOrNumber(visit, row), lots: tables.packed.count({ container: row.key }) }));
     const main = ContainersPage({ visit, rows, next: page.next });
     return this.pages.show(visit, { title: visit.words.custody.containers.title, main });
   }

@@ -6,6 +6,7 @@ import { materialCustodyView, listOpenOffersTo, type CustodyTables, type Transfe
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../lots/handled-parties.ts';
 import { partyAsObject } from '../lots/naming.ts';
+import { withNameOrNumber } from './named.ts';
 
 const MAX_OFFERS = 200;
 
@@ -23,6 +24,7 @@ export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
     );
     return [...offers.keys()]
       .flatMap((id) => (id && containerById(containers, viewer, id)) || [])
+      .map((row) => withNameOrNumber(visit, row))
       .map(({ key, name }) => ({
         kind: 'containers',
         urgency: 'normal',

@@ -1,8 +1,7 @@
 // What containers add to the reader's tasks and to a lot's page.
-import { containerById } from '#custody/containers/containers.queries.ts';
-import { containersView } from '#custody/containers';
 import type { StockParts } from '../lots/custody-pages.ts';
 import { PackedInContainerNotice } from './containers.page.tsx';
+import { readContainer } from './named.ts';
 import { containerOfferTasks } from './offers.ts';
 import { mayPack } from './pack.page.tsx';
 
@@ -12,8 +11,7 @@ export const containersParts: StockParts = {
   async onLot(visit, lot) {
     if (mayPack(visit, lot))
       return { links: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };
-    const row =
-      lot.container === null ? undefined : containerById(await visit.read(containersView), visit.viewer, lot.container);
+    const row = lot.container === null ? undefined : await readContainer(visit, lot.container);
     return { notice: row && PackedInContainerNotice({ visit, row }) };
   },
 };

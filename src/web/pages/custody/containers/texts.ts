@@ -8,6 +8,7 @@ export const containers = {
   heading: sentence('Lots in a container <b>move as one.</b>'),
   none: 'There are no containers yet.',
   older: 'Older containers',
+  numbered: message<{ number: string }>('Container {number}'),
   holds: sentence<{ link: Link; name: string; count: number }>(
     '<link><b>{name}</b></link>{count, plural, =0 { is empty.} =1 { holds 1 lot.} other { holds {count} lots.}}',
   ),

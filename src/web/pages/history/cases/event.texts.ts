@@ -29,7 +29,8 @@ export const casesEvents = {
     CaseRuled: 'The judges rejected the complaint over {case}, {against} to {for}.',
     RemedyOpened:
       'The ruling on {case} is to be carried out. Its judges and uninvolved stewards can correct the books.',
-    RemedyClosed: '{by} closed the upheld dispute over {case}: “{note}”',
+    'RemedyClosed note': '{by} closed the upheld dispute over {case}: “{note}”',
+    RemedyClosed: '{by} closed the upheld dispute over {case}.',
     CaseWithdrawn: '{by} withdrew the complaint over {case}.',
     CaseLapsed: 'The dispute over {case} ended without a ruling.',
   },

@@ -51,7 +51,7 @@ function describeStanding(visit: Visit, { isRemedyOpen, remedyClosure }: CaseRow
   const { remedy } = visit.words.cases;
   if (!remedyClosure) return isRemedyOpen ? remedy.open : remedy.books;
   const { by, at, note } = remedyClosure;
-  return remedy.closed({ name: visit.capitalisedName(by), day: visit.say.day(at), note });
+  return remedy.closed({ name: visit.capitalisedName(by), day: visit.say.day(at), note: note ?? undefined });
 }
 
 /** What has been done about the disputed line of a sale since the complaint. */

@@ -82,7 +82,9 @@ export const cases = {
     rules:
       'A ruling does not override a protocol or a barrier. Any member can propose to change it, or propose another remedy.',
     open: 'The ruling is still to be carried out. A keeper, an uninvolved steward or a judge can correct the books, and those who were involved cannot decline that. A judge then closes the dispute.',
-    closed: message<{ name: string; day: string; note: string }>('{name} closed the dispute on {day}: “{note}”'),
+    closed: message<{ name: string; day: string; note: string | undefined }>(
+      '{name} closed the dispute on {day}{hasNote, select, true {: “{note}”} other {.}}',
+    ),
     toClose: 'The dispute stays open until a judge closes it.',
     returnOrCancel:
       'Cancel a sale only if the material never left. If it really left, the buyer has to bring it back. Then record the return.',
@@ -96,7 +98,7 @@ export const cases = {
       fields: {
         note: {
           label: 'What was done?',
-          hint: 'Or say why nothing is left to do. Members and both sides can read this.',
+          hint: 'Or say why nothing is left to do. Outside parties cannot read this.',
         },
       },
       consequence:

@@ -2,6 +2,7 @@
 import { findStoryDraft, readStories, storiesView } from '#chronicle/stories';
 import { documentariesView } from '#chronicle/documentaries';
 import { containersView, materialCustodyView, maySeePlace } from '#custody';
+import { containerById } from '#custody/containers/containers.queries.ts';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
@@ -11,6 +12,7 @@ import { mandatesView, pollsView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
+import { formatNonBreakingLotNumber } from '#web/pages/custody/lots/naming.ts';
 import { reportTitle } from '#web/pages/defence/sabotage/report.ts';
 
 export interface Thing {
@@ -59,9 +61,8 @@ export async function loadThings(visit: Visit) {
       );
     },
     container(id) {
-      const row = containers.container.get(id);
-      const isVisible = row && maySee(viewer, ['community', { party: row.custodian }, { party: row.offeredTo ?? '' }]);
-      return thingAt(`/containers/${id}`, isVisible && row.name);
+      const row = containerById(containers, viewer, id);
+      return thingAt(`/containers/${id}`, row && (row.name || formatNonBreakingLotNumber(id)));
     },
     incident(id) {
       const row = incidentById(incidents, viewer, id);

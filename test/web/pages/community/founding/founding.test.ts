@@ -122,7 +122,7 @@ test('the community has the town’s rules, as the founder adjusted them', async
 
 test('the founder has chosen what may be public', async () => {
   expect((await zara.open('/charter')).text).toContain(
-    'Totals of material may be published. Outside parties are not named in stories, but the public record lists them. Pictures, sound and film may be published',
+    'Totals of material may be published. Outside parties are named only where a protocol or a barrier is about them. Pictures, sound and film may be published',
   );
 });
 
