@@ -16,7 +16,7 @@ let town: TownWithYard;
 /** What she was sent in answer to her own commands. */
 const answers: string[] = [];
 const ids = new Set<string>();
-let cancelled: string, dispute: string, returned: string;
+let cancelled: string, dispute: string, returned: string, returnedLot: string;
 let receivers: Receivers;
 /** The ids of our places tell her where we keep things, too. */
 let places: readonly string[];
@@ -149,6 +149,7 @@ beforeAll(async () => {
   const lot = await town.lot(brass, 20);
   const { id: sold } = await does(kim, `POST /lots/${lot}/handovers`, { to: helix, passes: OWN });
   await does(lee, `POST /lots/${lot}/offers/${sold}/confirmation`);
+  returnedLot = lot;
   returned = (await does(kim, `POST /lots/${lot}/handovers`, { to: community, passes: OWN, place: other })).id;
   const terms = { scope: ['transfers'], until: town.in({ days: 30 }) };
   const { body: seat } = await zara.posts(`/parties/${helix}/invitations`, terms);
@@ -260,9 +261,16 @@ test('she still learns who entered the return and that the dispute is closed, an
   const rana = await browserOf(town.service, town.rana.id);
   expect((await rana.open(dispute)).text).toMatch(/closed the dispute on [^:]+\./);
   expect((await rana.open('/containers')).text).toMatch(/Container \w{4}\s\w{4} holds 1 lot/);
+});
+
+test('her case file of the confirmed return verifies without our store', async () => {
+  await town.does(town.lee, `POST /lots/${returnedLot}/offers/${returned}/confirmation`);
+  await town.passes({});
+  const rana = await browserOf(town.service, town.rana.id);
   const { html } = await rana.open(`/case-files/handover/${returned}`);
   const { summary } = verifyCaseFile(Buffer.from(html), await keyShownTo(rana), catalogue);
-  expect(summary.findings.handover).toMatchObject({ transfer: returned });
+  expect(summary.findings.handover).toMatchObject({ transfer: returned, state: 'accepted' });
+  expect(html).not.toMatch(new RegExp(['Zqours', ...places].join('|')));
 });
 
 test('her case file of the cancelled sale verifies, and still says that it was cancelled', async () => {

@@ -12,7 +12,7 @@ import {
 } from '#kernel';
 import {
   LOTS_PER_TURN,
-  matchesLotFilter,
+  matchesLotFilter, redactLot,
   scanVisibleLots,
   whoMaySeeLot,
   type LotFilter,
@@ -115,7 +115,7 @@ export function* sumBalances(tables: SumTables, viewer: Viewer, asked: LotSearch
  * Filters the given lots to those that match and are visible, and totals them. Yields regularly, like `sumBalances`.
  */
 export function* filterAndSumLots(
-  tables: Pick<SumTables, 'outsider'>,
+  tables: Pick<SumTables, 'outsider' | 'typedBy'>,
   given: Iterable<LotRow>,
   viewer: Viewer,
   filter: LotFilter,
@@ -124,7 +124,7 @@ export function* filterAndSumLots(
   let read = 0;
   for (const row of given) {
     if (++read % LOTS_PER_TURN === 0) yield;
-    if (matchesLotFilter(filter, row) && maySee(viewer, whoMaySeeLot(row))) rows.push(row);
+    if (matchesLotFilter(filter, row) && maySee(viewer, whoMaySeeLot(row))) rows.push(redactLot(tables, viewer, row));
   }
   return {
     rows,

@@ -16,7 +16,7 @@ export const whoMaySeeLot = ({ owner, custodian, offeredTo }: LotRow): readonly 
 ];
 
 /** A lot as the viewer may read it. */
-function redactLot({ typedBy }: Pick<Lots, 'typedBy'>, viewer: Viewer, row: LotRow): LotRow {
+export function redactLot({ typedBy }: Pick<Lots, 'typedBy'>, viewer: Viewer, row: LotRow): LotRow {
   if (readsCommunity(viewer)) return row;
   const isOwn = readsNotesOf(viewer, typedBy.get(row.key)?.person);
   return redactPlace(viewer, isOwn ? row : { ...row, provenance: '', ticket: null, instrument: null });

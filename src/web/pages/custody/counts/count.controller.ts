@@ -14,6 +14,7 @@ import {
   materialCustodyView,
   membersAnd,
   movementRejections,
+  redactLot,
   type CustodyTables,
   type LotRow,
 } from '#custody';
@@ -65,9 +66,10 @@ async function findCountableLots(
   const loans = await visit.read(loansView);
   const there = books.flatMap((tables) => [...lotsAt(tables, place)]);
   const lots = new Map([...there, ...(await loadEmptiedSince(visit, place, time))].map((lot) => [lot.key, lot]));
-  return [...lots.values()].filter(
-    (lot) => viewerActsFor(visit, lot.custodian, 'transfers') && !isStillBorrowed(loans, lot),
-  );
+  const custody = await visit.read(materialCustodyView);
+  return [...lots.values()]
+    .filter((lot) => viewerActsFor(visit, lot.custodian, 'transfers') && !isStillBorrowed(loans, lot))
+    .map((lot) => redactLot(custody, visit.viewer, lot));
 }
 
 async function loadCountWithAllSheets(visit: Visit, id: string): Promise<Count | undefined> {
