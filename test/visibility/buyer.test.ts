@@ -223,7 +223,17 @@ test('nor does any page that she can reach, or any case file', async () => {
     `/transfers/${id}/arrival`,
     `/runs/${id}`,
   ]);
-  const paths = new Set(['/', '/my-page', '/record', '/movements', '/parties', '/containers', cancelled, dispute, ...starts]);
+  const paths = new Set([
+    '/',
+    '/my-page',
+    '/record',
+    '/movements',
+    '/parties',
+    '/containers',
+    cancelled,
+    dispute,
+    ...starts,
+  ]);
   const isWorthIt =
     /^\/(?!docs|assets|sign-|history|clock|feed|proposals|charter|stories|network)(?!.*(asOf|language|lang)=)/;
   for (const path of paths) {

@@ -1,7 +1,14 @@
 // Which parties a reader may know, and under which name. A buyer can be a neighbour, so parties are private by default.
-import type { Views } from '#http';
 import { readsCommunity, type Viewer } from '#kernel';
-import { readVisiblePage, mapPage, toPageOptions, type Page, type ReadAt, type RequestedPage } from '#runtime';
+import {
+  readVisiblePage,
+  mapPage,
+  toPageOptions,
+  type Page,
+  type ReadAt,
+  type RequestedPage,
+  type Snapshot,
+} from '#runtime';
 import { publicityOf } from '../charter/publicity.ts';
 import type { CommunityRow, CommunityTables } from './community.queries.ts';
 import { communityView, SELF } from './community.view.ts';
@@ -88,7 +95,7 @@ export function withPartiesSeenBy(
 
 /** Reads the community's view for one reader. */
 export async function readCommunitySeenBy(
-  views: Pick<Views, 'read'>,
+  views: { read(view: typeof communityView, at: ReadAt): Promise<Snapshot<typeof communityView.tables>> },
   viewer: Viewer,
   at: ReadAt,
 ): Promise<{ readonly position: number; readonly tables: CommunitySeen }> {

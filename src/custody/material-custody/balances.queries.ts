@@ -12,7 +12,8 @@ import {
 } from '#kernel';
 import {
   LOTS_PER_TURN,
-  matchesLotFilter, redactLot,
+  matchesLotFilter,
+  redactLot,
   scanVisibleLots,
   whoMaySeeLot,
   type LotFilter,

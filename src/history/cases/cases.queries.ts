@@ -1,7 +1,6 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
 import { listPersonalWordings } from '#community';
-import { membersAnd } from '#custody';
-import { readsNotesOf } from '#custody/material-custody/redacting.ts';
+import { membersAnd, readsNotesOf } from '#custody';
 import { maySee, type Viewer } from '#kernel';
 import { mapPage, readVisiblePage, toPageOptions, type Page, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CaseState } from './case.ts';

@@ -12,11 +12,7 @@ import {
   UnpackLots,
   WithdrawContainer,
 } from '#custody/containers/container.commands.ts';
-import {
-  listVisibleContainers,
-  lotsInside,
-  type ContainerRow,
-} from '#custody/containers/containers.queries.ts';
+import { listVisibleContainers, lotsInside, type ContainerRow } from '#custody/containers/containers.queries.ts';
 import { containersView } from '#custody/containers';
 import {
   viewerActsFor,
@@ -84,7 +80,10 @@ export class ContainerPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const tables = await visit.read(containersView);
     const page = listVisibleContainers(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
-    const rows = page.rows.map((row) => ({ ...withNameOrNumber(visit, row), lots: tables.packed.count({ container: row.key }) }));
+    const rows = page.rows.map((row) => ({
+      ...withNameOrNumber(visit, row),
+      lots: tables.packed.count({ container: row.key }),
+    }));
     const main = ContainersPage({ visit, rows, next: page.next });
     return this.pages.show(visit, { title: visit.words.custody.containers.title, main });
   }

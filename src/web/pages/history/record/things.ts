@@ -1,8 +1,7 @@
 // The names and pages of the things that events refer to by id, as far as the reader may see them.
 import { findStoryDraft, readStories, storiesView } from '#chronicle/stories';
 import { documentariesView } from '#chronicle/documentaries';
-import { containersView, materialCustodyView, maySeePlace } from '#custody';
-import { containerById } from '#custody/containers/containers.queries.ts';
+import { containerById, containersView, materialCustodyView, maySeePlace } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';

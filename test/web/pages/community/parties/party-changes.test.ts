@@ -1,6 +1,6 @@
 // Correcting, retiring and affiliating parties: by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Browser, browserOf } from '../../../../support/plain-browser.ts';
+import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { done } from '../../../../support/requests.ts';
 import type { TestTown } from '../../../../support/town.ts';
 import { openTown } from '../../../../support/town-builders.ts';
@@ -27,14 +27,14 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-test('a keeper corrects the name of a buyer, and everybody sees the former one', async () => {
+test('a keeper corrects the name of a buyer, and members see the former one', async () => {
   const page = await added('Meridain');
   expect((await mara.open(page)).html).not.toContain(`${page}/name`);
   expect((await mara.open(`${page}/name`)).text).toContain('Only a steward can do this.');
   expect((await kim.open(`${page}/name`)).html).toContain('value="Meridain"');
   expect((await kim.send(`${page}/name`, { name: ' ' })).status).toBe(400);
   expect((await kim.send(`${page}/name`, { name: 'Meridian' })).location).toBe(page);
-  const { text } = await new Browser(town.service.url).open(page);
+  const { text } = await mara.open(page);
   expect(text).toMatch(/Meridian is an outside party\..*Formerly called Meridain/);
 });
 

@@ -133,7 +133,11 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>
       groupInput(sheet, {
-        name: textInput(sheet, { label: words.partyName, publicWhen: publicityOf(sheet.visit.community).names ? 'enacted' : 'decision' }, 200),
+        name: textInput(
+          sheet,
+          { label: words.partyName, publicWhen: publicityOf(sheet.visit.community).names ? 'enacted' : 'decision' },
+          200,
+        ),
         partyKind: radioInput(sheet, { label: words.partyKind.label }, partyKinds, 'external'),
       }),
     'ally-party': inputWithSubject('ally-party'),
