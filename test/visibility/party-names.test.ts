@@ -44,9 +44,24 @@ afterAll(() => town.close());
 async function listPathsWith(words: string, reader: Somebody): Promise<string[]> {
   await town.passes({});
   const paths = [
-    ...['/parties', '/parties.csv', `/parties/${party}`, '/parties?search=Rosa', '/search?q=Rosa', '/search?q=corner'],
-    ...['/events', '/record', `/record?about=${party}`, `/lots/${lot}`, '/lots', '/dashboard', '/stories.atom', story],
-    ...[`/proposals/${ally}`, `/case-files/vote/${ally}`, '/protocols/tin-stays', '/proposals/new?kind=expel-party'],
+    '/parties',
+    '/parties.csv',
+    `/parties/${party}`,
+    '/parties?search=Rosa',
+    '/search?q=Rosa',
+    '/search?q=corner',
+    '/events',
+    '/record',
+    `/record?about=${party}`,
+    `/lots/${lot}`,
+    '/lots',
+    '/dashboard',
+    '/stories.atom',
+    story,
+    `/proposals/${ally}`,
+    `/case-files/vote/${ally}`,
+    '/protocols/tin-stays',
+    '/proposals/new?kind=expel-party',
   ];
   const found = new Set<string>();
   for (const path of paths)
