@@ -1,6 +1,7 @@
 // A party is an organisation or a facility that can hold material. The community itself and its members are not
 // registered as parties. A party's state includes its representatives.
 import { describeEvents, ignoreUnknown, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { proposalReaders } from '../charter/publicity.ts';
 import type { PersonId } from './person.ts';
 
 export type PartyId = string;
@@ -67,10 +68,6 @@ export type PartyEvent =
 /** An entry keeps a name for good, so none is public. Others read a party's present name, where `party-sight.ts` allows. */
 const membersAndParty = ({ party }: { readonly party: PartyId }) => ['community', { party }] as const;
 
-/** The result of a vote has no name in it, and is as public as that vote. */
-const readersOfVote = ({ party, proposal }: { readonly party: PartyId; readonly proposal: string }) =>
-  [{ decision: proposal }, { party }] as const;
-
 export const partyEvents = describeEvents<PartyEvent>({
   PartyRegistered: { wire: 'community.party-registered.v1', visibility: membersAndParty },
   PartyRenamed: { wire: 'community.party-renamed.v1', visibility: membersAndParty },
@@ -84,8 +81,8 @@ export const partyEvents = describeEvents<PartyEvent>({
     visibility: membersAndParty,
     touches: ({ into }) => [partyStream(into)],
   },
-  PartyAllied: { wire: 'community.party-allied.v1', visibility: readersOfVote },
-  PartyExpelled: { wire: 'community.party-expelled.v1', visibility: readersOfVote },
+  PartyAllied: { wire: 'community.party-allied.v1', visibility: proposalReaders },
+  PartyExpelled: { wire: 'community.party-expelled.v1', visibility: proposalReaders },
   AffiliateDeclared: { wire: 'community.affiliate-declared.v1', visibility: membersAndParty },
   AffiliateStruckOff: { wire: 'community.affiliate-struck-off.v1', visibility: membersAndParty },
   RepresentativeAppointed: {

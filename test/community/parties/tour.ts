@@ -8,8 +8,8 @@ const MEMBERS_AND_PARTY = { ...MEMBERS, parties: ['party'] };
 export const parties: CastTour = {
   sight: {
     PartyRegistered: MEMBERS_AND_PARTY,
-    PartyAllied: { ...DECISION_READERS, parties: ['party'] },
-    PartyExpelled: { ...DECISION_READERS, parties: ['party'] },
+    PartyAllied: DECISION_READERS,
+    PartyExpelled: DECISION_READERS,
     PartyRenamed: MEMBERS_AND_PARTY,
     PartyRetired: MEMBERS_AND_PARTY,
     PartyNameProposed: MEMBERS,
