@@ -1,13 +1,13 @@
 // Restores a full backup: log, keys, evidence and published media.
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
+import { copyDurably, hashFile, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
 import { markAsPractice } from '#app/directory-marks.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
 import { SIGN_IN_KEY } from '#kernel';
-import { openSecretsDirectory, serviceKeyFileIn } from '#runtime';
+import { isRemovedForGood, openSecretsDirectory, serviceKeyFileIn } from '#runtime';
 import { differsByErasure } from './erasures.ts';
 import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
@@ -16,8 +16,8 @@ import { printNote } from './terminal.ts';
 import { FAULTS, isComplete } from '#app/backups/full-backup.ts';
 
 /**
- * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
- * withdrawn, provided that the evidence directory still exists.
+ * Checks everything before writing anything. Existing keys and evidence are kept. Files deleted since the backup stay
+ * deleted, provided that the evidence directory still exists.
  */
 export async function restoreAll(config: Config, backup: string, request: RestoreRequest): Promise<RestoredLog> {
   assertHasNoLog(config.data);
@@ -30,7 +30,7 @@ export async function restoreAll(config: Config, backup: string, request: Restor
     const store = STORES.find((name) => path.startsWith(name + sep));
     if (store === undefined) continue;
     const file = join(config[store], relative(store, path));
-    if (isWithdrawn(file)) continue;
+    if (isRemovedForGood(file)) continue;
     if (!existsSync(file)) missing.set(path, file);
     else if ((await hashFile(file)) !== hash && !differsByErasure(file, join(backup, path))) {
       throw new Failure(

@@ -9,7 +9,7 @@ import { deleteRunNote } from '#app/clock/last-run.ts';
 import { instantOf, type Instant, msOf, systemClock } from '#kernel';
 import { reapplyErasures } from './erasures.ts';
 import { addRevocations, communityOf, listDestroyed, readOwnRevocations } from '#app/backups/revocations-file.ts';
-import { PublishedFiles } from '#runtime';
+import { openBlobsDirectory, PublishedFiles } from '#runtime';
 import { openConfiguredLog } from './log.ts';
 
 export interface RestoredLog {
@@ -53,9 +53,10 @@ async function takeOverRevocations(config: Config, file: string, isFull: boolean
   for (const place of isFull ? [directory, dirname(directory)] : [directory])
     addRevocations(config.data, readOwnRevocations(place, community));
   // A log alone may be restored before its keys and evidence are there. The next start then sees to them.
-  const { people, media } = listDestroyed(isFull ? readOwnRevocations(config.data, community) : []);
+  const { people, media, evidence } = listDestroyed(isFull ? readOwnRevocations(config.data, community) : []);
   reapplyErasures(config, [...erased, ...people]);
   for (const medium of media) await new PublishedFiles(config.evidence).remove(medium);
+  for (const hash of evidence) await (await openBlobsDirectory(config.evidence)).remove(hash);
 }
 
 export async function restoreConfiguredLog(

@@ -22,7 +22,7 @@ export { delegationRegistry } from './delegation/index.ts';
 export { summariseDelegatedVotes } from './delegation/loads.ts';
 export { amendmentsAwaiting, type AmendmentTables, type AwaitedAmendment } from './deliberation/amendments.queries.ts';
 export { amendmentsView } from './deliberation/amendments.view.ts';
-export { currentAttachmentIds, listAttachments } from './deliberation/attachments.queries.ts';
+export { currentAttachmentIds, findAttachment, listAttachments, maySeeAttachments } from './deliberation/attachments.queries.ts';
 export {
   COMMENTS_PER_PAGE,
   listAppealsForSteward,
@@ -103,6 +103,7 @@ export {
   type AwaitedObjection,
   type AwaitedStation,
 } from './paper-votes/paper-votes.queries.ts';
+export type { PollingEvent } from './paper-votes/paper-votes.events.ts';
 export { pollingView, type ClaimState, type PollingTables } from './paper-votes/paper-votes.view.ts';
 export { pollsRegistry } from './polls/index.ts';
 export type { PollTables } from './polls/polls.queries.ts';

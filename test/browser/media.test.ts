@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
-import { box, EVERYTHING_PUBLIC, newPicture } from '../chronicle/media/pictures.ts';
+import { EVERYTHING_PUBLIC, newPicture } from '../chronicle/media/pictures.ts';
+import { box } from '../support/film.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('a chronicler on a phone', (browser) => {

@@ -7,7 +7,7 @@ import { ConfigError } from '../config.ts';
 import { Failure, EXIT } from '../failure.ts';
 import { toDiskError } from '#event-log';
 import { INSTANT, VERSION, type Instant } from '#kernel';
-import { removalMarkerPathOf, syncDirectory } from '#runtime';
+import { syncDirectory } from '#runtime';
 
 /** The directories that a full backup holds besides the log. */
 export const STORES = ['secrets', 'evidence'] as const;
@@ -25,8 +25,6 @@ export interface Manifest {
 export const backupNameOf = (at: Instant): string => `biolithic-${at.replaceAll(':', '-')}`;
 
 const NAME = /^biolithic-(.{10}T\d\d)-(\d\d)-(.*?Z)/;
-
-export const isWithdrawn = (file: string): boolean => existsSync(removalMarkerPathOf(file));
 
 /** Undefined unless the directory has a manifest that can be read. */
 async function readManifestTime(backup: string): Promise<Instant | undefined> {

@@ -4,7 +4,7 @@ import { link, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promi
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { mediaEvents } from '#chronicle/media';
 import { EXIT, Failure } from '../failure.ts';
-import { evidenceEvents, type EvidenceEvent } from '#community';
+import { evidenceEvents, type EvidenceFiled } from '#community';
 import {
   backupLog,
   logFileIn,
@@ -15,6 +15,7 @@ import {
 } from '#event-log';
 import type { Instant } from '#kernel';
 import {
+  isRemovedForGood,
   KeyFileDamaged,
   KeyMissing,
   openSecretsDirectory,
@@ -29,7 +30,6 @@ import {
   backupNameOf,
   copyDurably,
   hashFile,
-  isWithdrawn,
   listBackups,
   STORES,
   writeManifest,
@@ -88,14 +88,14 @@ export async function backUpAll(
           continue;
         }
         await beforeCopy?.(file);
-        if (!(await copyUnlessWithdrawn(file, copy))) continue;
+        if (!(await copyUnlessRemoved(file, copy))) continue;
         hashes.set(path, await hashFile(copy));
         if (isNamedByHash && hashes.get(path) !== basename(path)) damaged.push(file);
       }
     }
     for (const path of listFilesInLog(log)) {
       const file = join(config.evidence, path);
-      if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
+      if (!hashes.has(join('evidence', path)) && !isRemovedForGood(file)) damaged.push(file);
     }
     const keys = join(draft, 'secrets');
     const fault = toFault(damaged, findPeopleWithoutKeys(log, keys), findFaultyServiceKeys(log, keys), config.secrets);
@@ -157,7 +157,7 @@ function toFault(
 async function linkIfUnchanged(file: string, previous: string, copy: string): Promise<boolean> {
   try {
     for (const one of [previous, file]) if ((await hashFile(one)) !== basename(file)) return false;
-    if (isWithdrawn(file)) return false;
+    if (isRemovedForGood(file)) return false;
     await mkdir(dirname(copy), { recursive: true, mode: 0o700 });
     await link(previous, copy);
   } catch {
@@ -168,15 +168,12 @@ async function linkIfUnchanged(file: string, previous: string, copy: string): Pr
   return true;
 }
 
-/**
- * Copies a file, unless it is a published file that is withdrawn before or during the copy. @returns whether the copy
- * was kept
- */
-async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean> {
+/** Copies a file, unless it is removed for good before or during the copy. @returns whether the copy was kept */
+async function copyUnlessRemoved(file: string, copy: string): Promise<boolean> {
   await copyDurably(file, copy).catch((error: unknown) => {
-    if (!isWithdrawn(file)) throw error;
+    if (!isRemovedForGood(file)) throw error;
   });
-  if (!isWithdrawn(file)) return true;
+  if (!isRemovedForGood(file)) return true;
   await rm(copy, { force: true });
   return false;
 }
@@ -192,7 +189,7 @@ function listFilesInLog(file: string): string[] {
   const readMediumIds = (event: { readonly wire: string }) =>
     new Set(readEventData<{ readonly medium: string }>(event).map(({ medium }) => medium));
   try {
-    const filed = readEventData<EvidenceEvent['data']>(evidenceEvents.EvidenceFiled);
+    const filed = readEventData<EvidenceFiled['data']>(evidenceEvents.EvidenceFiled);
     const withdrawn = readMediumIds(mediaEvents.MediumWithdrawn);
     const kept = [...readMediumIds(mediaEvents.MediumAdded)].filter((medium) => !withdrawn.has(medium));
     return [...filed.map(({ hash }) => join(hash.slice(0, 2), hash)), ...kept.map((medium) => join(PUBLISHED, medium))];
@@ -272,7 +269,7 @@ async function* walkFiles(directory: string): AsyncGenerator<string> {
   for (const name of await readdir(directory)) {
     if (LEFT_OUT.test(name)) continue;
     const path = join(directory, name);
-    if (!isWithdrawn(path) && (await stat(path)).isDirectory()) yield* walkFiles(path);
+    if (!isRemovedForGood(path) && (await stat(path)).isDirectory()) yield* walkFiles(path);
     else yield path;
   }
 }

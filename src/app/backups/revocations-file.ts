@@ -52,9 +52,13 @@ export function communityOf(log: Pick<LogReader, 'readStream'>): string | undefi
 export const readOwnRevocations = (directory: string, own: string | undefined): Revocation[] =>
   readRevocations(directory).filter(({ community = own }) => community === own);
 
-/** The people who were erased, and the media that were withdrawn. Both are for good, so their time does not matter. */
-export function listDestroyed(revocations: readonly Revocation[]): { people: string[]; media: string[] } {
+/** The people who were erased, and the files that were deleted. That is for good, so its time does not matter. */
+export function listDestroyed(revocations: readonly Revocation[]) {
   const listField = (name: string, field: string): string[] =>
     revocations.filter(({ command }) => command === name).map(({ fields }) => String(fields[field]));
-  return { people: listField('OrderErasure', 'person'), media: listField('WithdrawMedium', 'medium') };
+  return {
+    people: listField('OrderErasure', 'person'),
+    media: listField('WithdrawMedium', 'medium'),
+    evidence: listField('DeleteEvidence', 'hash'),
+  };
 }

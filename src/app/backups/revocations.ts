@@ -11,7 +11,7 @@ import { DROP_OLD_ADDRESS, SHUT_OUT } from './revoking-events.ts';
 
 export interface RepeatingParts extends Pick<
   SendingParts,
-  'config' | 'executor' | 'log' | 'logger' | 'secrets' | 'published'
+  'config' | 'executor' | 'log' | 'logger' | 'secrets' | 'blobs' | 'published'
 > {
   readonly standing: Standing;
 }
@@ -77,13 +77,14 @@ export async function repeatRevocations(
   parts: RepeatingParts,
   restore: { readonly lastPosition: number; readonly commandId: string },
 ): Promise<void> {
-  const { config, log, secrets, published } = parts;
+  const { config, log, secrets, blobs, published } = parts;
   const places = [config.backups ?? [], config.data].flat();
   const all = places.flatMap((place) => readOwnRevocations(place, communityOf(log)));
-  const { people, media } = listDestroyed(all);
+  const { people, media, evidence } = listDestroyed(all);
   const destroyed = new Set(listErasedPeople(config.secrets));
   for (const person of new Set(people).difference(destroyed)) secrets.destroy(person);
   for (const medium of media) await published.remove(medium);
+  for (const hash of evidence) await blobs.remove(hash);
 
   // Log time never goes back, so it tells what is lost even if a wrong clock has dated the backup.
   const end = instantOf(log.readAll(restore.lastPosition - 1, 1)[0]?.time ?? 0);

@@ -18,6 +18,7 @@ import { readRestoreMarker, recordRestore } from '../backups/restore-marker.ts';
 import { RevocationsKeeper } from '../backups/revocations-keeper.ts';
 import { ClockKeeper } from '../clock/clock-keeper.ts';
 import { ErasureRunner } from '../erasure-runner.ts';
+import { FileDeleter } from '../file-deleter.ts';
 import { MailRunner, SendingParts } from '../mail-runner.ts';
 import { OutageWatch } from '../outage-watch.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
@@ -34,6 +35,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   readonly restoreRecorded: Promise<void> | undefined;
   private readonly reached = Promise.withResolvers<void>();
   private readonly revocations: RevocationsKeeper;
+  private readonly files: FileDeleter;
   private sendersStopped: Promise<unknown> | undefined;
   private stopped: Promise<void> | undefined;
 
@@ -57,6 +59,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     @Optional() private readonly openIdIssuer?: OpenIdIssuer,
   ) {
     this.revocations = new RevocationsKeeper(parts);
+    this.files = new FileDeleter(parts);
     const restore = readRestoreMarker(parts.config.data);
     startup.closeOnFailure(() => this.stop());
     const watching = this.reached.promise.then(() => this.startWatching());
@@ -89,6 +92,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     this.readiness.closing = true;
     this.outbound.close();
     this.erasures.stop();
+    this.files.stop();
     // Let mail and alerts record their progress while the rest shuts down.
     this.sendersStopped = Promise.all([this.mail.stop(), this.alerts.stop(), this.backups?.stop()]);
     this.readers.close();
@@ -120,6 +124,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     this.clockKeeper?.start();
     this.outages.start();
     this.erasures.start();
+    this.files.start();
     this.backups?.start();
     this.revocations.start();
     // If the OpenID provider does not work, keep serving.

@@ -1,29 +1,30 @@
 // Serves and withdraws media. It always reads the current state, so a withdrawn medium is hidden at past positions too.
 import type { Readable } from 'node:stream';
-import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, publicityOf } from '#community';
-import { Commands, NOBODY, ServiceClock, Views, type Acknowledgement, type Acting } from '#http';
+import { findFirstPositionInFormat } from '#event-log';
+import { Commands, LogReader, NOBODY, ServiceClock, Views, type Acknowledgement, type Acting } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { PRESENT, PublishedFiles, type ByteRange } from '#runtime';
-import { resolveMediumForReader, type ShownMedium } from './media.queries.ts';
+import { EarlyFilms, type Cleaning } from './early-films.service.ts';
+import { resolveMediumForReader, type MediaTables, type ShownMedium } from './media.queries.ts';
 import { mediaView } from './media.view.ts';
 import type { WithdrawMedium } from './medium.commands.ts';
-import { throwStoreUnavailable } from './rejections.ts';
+import { mediaRejections, throwStoreUnavailable } from './rejections.ts';
 import { mayWrite } from './writers.ts';
 
+const FORMAT_WITH_CLEAN_FILMS = 10;
+
 @Injectable()
-export class MediaLibrary implements OnApplicationBootstrap {
+export class MediaLibrary {
   constructor(
     private readonly commands: Commands,
+    private readonly log: LogReader,
     private readonly views: Views,
     private readonly clock: ServiceClock,
     private readonly files: PublishedFiles,
+    private readonly earlyFilms: EarlyFilms,
   ) {}
-
-  /** Deletes any files of withdrawn media that a crash or a restore has left behind. */
-  onApplicationBootstrap(): void {
-    void this.removeWithdrawn().catch((error: unknown) => new Logger(MediaLibrary.name).warn(String(error)));
-  }
 
   /**
    * Looks up media, returning an entry for every id. Pass `PUBLIC` as the viewer for anything that is shared or
@@ -32,14 +33,15 @@ export class MediaLibrary implements OnApplicationBootstrap {
   async find(media: readonly string[], viewer: Viewer): Promise<ReadonlyMap<string, ShownMedium>> {
     if (media.length === 0) return new Map();
     const resolveMedium = await this.resolverFor(viewer);
-    return new Map(media.map((medium) => [medium, resolveMedium(medium)]));
+    const shown = await Promise.all(media.map(resolveMedium));
+    return new Map(shown.map((one) => [one.medium, one]));
   }
 
   async findOne(medium: string, viewer: Viewer): Promise<ShownMedium> {
     return (await this.resolverFor(viewer))(medium);
   }
 
-  private async resolverFor(viewer: Viewer): Promise<(medium: string) => ShownMedium> {
+  private async resolverFor(viewer: Viewer): Promise<(medium: string) => Promise<ShownMedium>> {
     const [{ tables }, { tables: people }] = await Promise.all([
       this.views.read(mediaView, PRESENT),
       this.views.read(communityView, PRESENT),
@@ -49,20 +51,28 @@ export class MediaLibrary implements OnApplicationBootstrap {
       arePicturesPublic: publicityOf(readCommunity(people)).pictures,
       now: instantOf(this.clock.now()),
     };
-    return (medium) =>
+    return async (medium) => {
       // Ask the file store too: it knows of a withdrawal even if the view lags or the log was restored from an earlier
       // backup.
-      tables.medium.get(medium) && this.files.isRemoved(medium)
-        ? { medium, state: 'withdrawn' }
-        : resolveMediumForReader(tables, medium, looking);
+      if (tables.medium.get(medium) && this.files.isRemoved(medium)) return { medium, state: 'withdrawn' };
+      const shown = resolveMediumForReader(tables, medium, looking);
+      if (shown.state !== 'available') return shown;
+      // A file that cannot be read must not take down its page. `openFile` reports it.
+      const cleaning = await this.findCleaning(tables, medium).catch(() => undefined);
+      return cleaning === 'impossible' ? { medium, state: 'withheld' } : shown;
+    };
   }
 
   /**
    * Call this only for a medium that `find` reports as available.
-   * @throws Rejection MediaStoreUnavailable
+   * @throws Rejection MediaStoreUnavailable, NoSuchMedium
    */
-  openFile(medium: string, range?: ByteRange): Promise<Readable> {
-    return this.files.read(medium, range).catch(throwStoreUnavailable);
+  async openFile(medium: string, range?: ByteRange): Promise<Readable> {
+    const { tables } = await this.views.read(mediaView);
+    const cleaning = await this.findCleaning(tables, medium).catch(throwStoreUnavailable);
+    if (cleaning === 'impossible') throw mediaRejections.NoSuchMedium();
+    const opened = cleaning === 'needless' ? this.files.read(medium, range) : this.earlyFilms.open(medium, cleaning, range);
+    return opened.catch(throwStoreUnavailable);
   }
 
   /**
@@ -75,9 +85,9 @@ export class MediaLibrary implements OnApplicationBootstrap {
     return done;
   }
 
-  private async removeWithdrawn(): Promise<void> {
-    const { tables } = await this.views.read(mediaView, PRESENT);
-    const withdrawn = Array.from(tables.medium.scan({ isWithdrawn: true }), ({ key }) => key);
-    for (const medium of withdrawn) await this.files.remove(medium);
+  private async findCleaning({ medium: rows }: MediaTables, medium: string): Promise<Cleaning> {
+    if (rows.get(medium)?.file.kind === 'picture') return 'needless';
+    const early = rows.getAt(medium, findFirstPositionInFormat(this.log, FORMAT_WITH_CLEAN_FILMS));
+    return early ? this.earlyFilms.findCleaning(medium, early.file.size) : 'needless';
   }
 }

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { EarlyFilms } from './early-films.service.ts';
 import { mediaRegistry } from './index.ts';
 import { MediaLibrary } from './library.service.ts';
 import { MediaController } from './media.controller.ts';
@@ -11,7 +12,7 @@ import { MediaUploads } from './uploads.service.ts';
     registry: mediaRegistry,
     handlers: [handlers],
     controllers: [MediaController],
-    providers: [MediaLibrary, MediaUploads],
+    providers: [EarlyFilms, MediaLibrary, MediaUploads],
   }),
 )
 export class MediaModule {}

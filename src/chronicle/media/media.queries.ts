@@ -17,7 +17,7 @@ export interface AvailableMedium extends MediumFile {
 
 export type ShownMedium =
   | AvailableMedium
-  /** `withheld` means that the medium is unknown, is unpublished, or is no longer allowed by the charter. */
+  /** `withheld` means that the medium is unknown, unpublished, no longer allowed by the charter, or not cleanable. */
   | { readonly medium: string; readonly state: 'withdrawn' | 'withheld' };
 
 export interface MediaAccess {

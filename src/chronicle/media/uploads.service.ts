@@ -41,7 +41,7 @@ export class MediaUploads {
     const received = await withUploadBytes(content, limit, async (original) => {
       const picture = stripPictureMetadata(original);
       if (picture) return { picture };
-      const recording = prepareRecording(original);
+      const recording = await prepareRecording(original);
       if (!recording) throw rejections.MediumNotSupported();
       return this.store(recording, acting);
     });

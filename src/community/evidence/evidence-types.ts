@@ -81,7 +81,7 @@ export const isEvidenceType = (mediaType: string): boolean =>
   mediaType.length <= 100 && /^[a-z]+\/[\w.+-]+$/.test(mediaType) && mediaType !== 'application/x-www-form-urlencoded';
 
 /** The largest picture whose metadata we strip, in bytes. There is a limit because the whole file is held in memory. */
-const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
+export const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 
 /** Whether we can make a copy of the file without metadata, in a format that every browser can display. */
 export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
@@ -91,9 +91,15 @@ export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: stri
 export const mayHoldPosition = ({ mediaType }: { readonly mediaType: string }): boolean =>
   /^(image|video)\//.test(mediaType) && !['gif', 'bmp', 'svg'].includes(extensionOf(mediaType));
 
+const FILMS_TO_CLEAN = ['mp4', 'mov', '3gp', 'webm', 'mkv'];
+
+/** Whether only those who get the original can open a file of this kind. Its content has the last word. */
+export const cannotBeCleaned = (file: { readonly mediaType: string; readonly size: number }): boolean =>
+  mayHoldPosition(file) && !canStripMetadata(file) && !FILMS_TO_CLEAN.includes(extensionOf(file.mediaType));
+
 /** Only they get a photo or a film as it was uploaded. So do the judges of a case that it is attached to. */
-export const getsOriginal = ({ person, roles }: Viewer, { by }: { readonly by: string }): boolean =>
-  person === by || roles.includes('auditor');
+export const getsOriginal = ({ person, roles }: Viewer, uploaders: readonly string[]): boolean =>
+  (person !== undefined && uploaders.includes(person)) || roles.includes('auditor');
 
 /** A download's name always ends as its media type says, so that a program cannot pass for a document. */
 const withEnding = (name: string, ending: string): string =>

@@ -19,3 +19,10 @@ export class FileEvidence {
   @IsText(100)
   readonly mediaType!: string;
 }
+
+/** The service sends this for a file that an erasure has left unused, and again after a restore. */
+export class DeleteEvidence {
+  readonly hash!: string;
+  /** The log position at which the file was found unused. An upload after that saves it. */
+  readonly unusedAt?: number;
+}

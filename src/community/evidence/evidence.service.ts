@@ -4,10 +4,13 @@ import pLimit from 'p-limit';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
 import { Rejection, type Viewer, defined } from '#kernel';
 import { freeBuffer } from '#runtime';
-import { downloadHeaders, canStripMetadata, mayHoldPosition } from './evidence-types.ts';
+import { downloadHeaders, MAX_PICTURE_BYTES, mayHoldPosition } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { FileEvidence } from './evidence.commands.ts';
-import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
+import { evidenceRejections, evidenceStream, type EvidenceFiled } from './evidence.ts';
+import { cleanFilmStream, FilmNotCleanable, type FilmPlan } from './film-parts.ts';
+import { planFilm } from './film.ts';
+import { detectCameraFormat, SIGNATURE_BYTES } from './formats.ts';
 import { stripPictureMetadata, type Picture } from './picture.ts';
 
 interface Filing {
@@ -18,11 +21,11 @@ interface Filing {
 }
 
 /** An evidence file's row in the defence log view. `key` is the file's hash. */
-type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string };
+export type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string };
 
 @Injectable()
 export class EvidenceFiles {
-  /** Photos are cleaned one at a time, because each is read into memory and a page may show many. */
+  /** Photos and the indexes of films are read into memory one at a time, because a page may show many. */
   private readonly oneAtATime = pLimit(1);
 
   constructor(
@@ -50,10 +53,12 @@ export class EvidenceFiles {
   async storeAndFile(emptyCommand: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
     file.leaveQueue();
     const { hash, size } = await receiveEvidence(this.blobs, file, this.limit.bytes);
+    if (this.blobs.isRemoved(hash)) throw evidenceRejections.EvidenceIsDeleted();
     const command: FileEvidence = Object.assign(emptyCommand, { hash, size, mediaType: file.mediaType });
     try {
       const filed = await this.commands.run(command, acting);
-      const { mediaType } = filed.dataOf<EvidenceEvent>('EvidenceFiled');
+      if (filed.events.some(({ type }) => type === 'EvidenceFiledAgain')) return this.readFirstFiling(hash);
+      const { mediaType } = filed.dataOf<EvidenceFiled>('EvidenceFiled');
       return { hash, size, mediaType, position: filed.position };
     } catch (error) {
       if (error instanceof Rejection && error.name === 'EvidenceAlreadyFiled') return this.readFirstFiling(hash);
@@ -62,31 +67,34 @@ export class EvidenceFiles {
   }
 
   /**
-   * The file, saved under `name` or else under its hash. Unless it is to be the original, a photo loses its position.
-   * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
+   * The file, saved under `name` or else under its hash. Unless it is to be the original, a photo or a film loses its
+   * position, whatever its media type says.
+   * @throws Rejection PictureNotCleanable, EvidenceIsDeleted, EvidenceStoreUnavailable
    */
   async download(file: FileOnRecord, isOriginal: boolean, name?: string): Promise<StreamableFile> {
     const { key: hash, mediaType } = file;
-    if (!isOriginal && mayHoldPosition(file))
-      return this.downloadWithoutMetadata(file, downloadHeaders(hash, mediaType, name).disposition);
+    const headers = downloadHeaders(hash, mediaType, name);
+    const format = isOriginal ? undefined : detectCameraFormat(await this.readPart(hash, 0, SIGNATURE_BYTES));
+    if (format === 'photo') return this.downloadWithoutMetadata(file, headers.disposition);
+    const film = format && (await this.planCleaning(file));
+    if (!isOriginal && !film && mayHoldPosition(file)) throw evidenceRejections.PictureNotCleanable();
     const { content, size } = await this.loadBlob(hash);
-    return new StreamableFile(content, { ...downloadHeaders(hash, mediaType, name), length: size });
+    return new StreamableFile(film ? cleanFilmStream(content, film.parts) : content, { ...headers, length: size });
   }
 
   /**
    * A copy of a photo without its GPS position or other metadata.
-   * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
+   * @throws Rejection PictureNotCleanable, EvidenceIsDeleted, EvidenceStoreUnavailable
    */
-  async downloadWithoutMetadata(file: FileOnRecord, disposition?: string): Promise<StreamableFile> {
-    if (!canStripMetadata(file)) throw evidenceRejections.PictureNotCleanable();
-    const picture = await this.readCleaned(file.key);
-    if (Buffer.isBuffer(picture)) throw evidenceRejections.PictureNotCleanable();
+  async downloadWithoutMetadata({ key: hash, size }: FileOnRecord, disposition?: string): Promise<StreamableFile> {
+    const picture = size <= MAX_PICTURE_BYTES && (await this.readCleaned(hash));
+    if (!picture || Buffer.isBuffer(picture)) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type, ...defined({ disposition }) });
   }
 
   /**
    * A photo without its metadata, or the bytes of any other file.
-   * @throws Rejection EvidenceStoreUnavailable, or Error if the file is damaged
+   * @throws Rejection EvidenceIsDeleted, EvidenceStoreUnavailable, or Error if the file is damaged
    */
   readCleaned(hash: string): Promise<Picture | Buffer> {
     return this.oneAtATime(async () => {
@@ -95,6 +103,17 @@ export class EvidenceFiles {
       if (picture) freeBuffer(original);
       return picture ?? original;
     });
+  }
+
+  private planCleaning({ key: hash, size }: FileOnRecord): Promise<FilmPlan | undefined> {
+    const read = (at: number, length: number) => this.readPart(hash, at, length);
+    return this.oneAtATime(planFilm, { size, read }).catch((error: unknown) => {
+      throw error instanceof FilmNotCleanable ? evidenceRejections.PictureNotCleanable() : error;
+    });
+  }
+
+  private async readPart(hash: string, at: number, length: number): Promise<Buffer> {
+    return (await this.blobs.read(hash, at, length)) ?? this.refuseMissing(hash);
   }
 
   private async readWhole(hash: string): Promise<Buffer> {
@@ -109,16 +128,19 @@ export class EvidenceFiles {
   }
 
   private async loadBlob(hash: string) {
-    const stored = await this.blobs.get(hash);
-    if (!stored) throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 60 });
-    return stored;
+    return (await this.blobs.get(hash)) ?? this.refuseMissing(hash);
+  }
+
+  private refuseMissing(hash: string): never {
+    if (this.blobs.isRemoved(hash)) throw evidenceRejections.EvidenceIsDeleted();
+    throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 60 });
   }
 
   /** Reads from the log rather than a view, because views may lag behind. */
   private readFirstFiling(hash: string): Filing {
     const filed = this.log.readStream(evidenceStream(hash)).find((event) => !event.void);
     if (!filed) throw new Error(`evidence ${hash} is filed and has no filing`);
-    const { size, mediaType } = filed.data as EvidenceEvent['data'];
+    const { size, mediaType } = filed.data as EvidenceFiled['data'];
     return { hash, size, mediaType, position: filed.position };
   }
 }

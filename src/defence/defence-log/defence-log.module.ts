@@ -2,7 +2,9 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
+import { AttachmentController } from './attachment.controller.ts';
 import { DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
+import { EvidenceDownloads } from './evidence-downloads.service.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
 import { ProtocolController } from './protocol.controller.ts';
@@ -12,7 +14,9 @@ import { RefusalController } from './refusal.controller.ts';
   featureModule({
     imports: [DirectoryModule, EvidenceModule],
     registry: defenceLogRegistry,
+    providers: [EvidenceDownloads],
     controllers: [
+      AttachmentController,
       EvidenceController,
       RefusedRequestController,
       DeniedOfferController,

@@ -19,9 +19,9 @@ import {
 import type { Viewer } from '#kernel';
 import { findEvidence } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
+import { EvidenceDownloads } from './evidence-downloads.service.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { Doc, IsSha256 } from '#validation';
-import { getsOriginal } from '#community';
 
 /** The response to an evidence upload. */
 export class FiledEvidence {
@@ -47,6 +47,7 @@ export class FiledEvidence {
 @Controller('evidence')
 export class EvidenceController {
   constructor(
+    private readonly downloads: EvidenceDownloads,
     private readonly files: EvidenceFiles,
     private readonly views: Views,
   ) {}
@@ -60,7 +61,7 @@ export class EvidenceController {
       'uploaded the same file before, you get the original record.',
   )
   @Answers(FiledEvidence)
-  @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceStoreUnavailable')
+  @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceIsDeleted', 'EvidenceStoreUnavailable')
   async file(
     @FileContent() file: FileContent,
     @Acting() acting: Acting,
@@ -73,10 +74,10 @@ export class EvidenceController {
   @ForLinkedPersons()
   @Describes(
     'Download an evidence file by its hash',
-    'Only its uploader and auditors get a photo or a film as it was uploaded. Others get a photo without its GPS position, and so with another hash, or `PictureNotCleanable`.',
+    'Only its uploaders and auditors get a photo, a film or MP4 or WebM sound as it was uploaded. Others get it without its GPS position, and so with another hash, or `PictureNotCleanable`. The content decides, not the media type.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
-  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
+  @Rejects('EvidenceIsRemoved', 'EvidenceIsDeleted', 'PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async content(
@@ -86,7 +87,7 @@ export class EvidenceController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
     const file = await this.requireEvidenceRow(hash, at, viewer, reply);
-    return this.files.download(file, getsOriginal(viewer, file));
+    return this.downloads.download(file, viewer);
   }
 
   @Get(':hash/picture')
@@ -96,7 +97,7 @@ export class EvidenceController {
     'A copy of a JPEG, PNG or WebP file of up to 64 MiB, with no metadata but its orientation and colours. Pages show this copy. Its hash differs from the original’s.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
-  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
+  @Rejects('EvidenceIsRemoved', 'EvidenceIsDeleted', 'PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async picture(
@@ -105,7 +106,7 @@ export class EvidenceController {
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
-    return this.files.downloadWithoutMetadata(await this.requireEvidenceRow(hash, at, viewer, reply));
+    return this.downloads.downloadPicture(await this.requireEvidenceRow(hash, at, viewer, reply), viewer);
   }
 
   /**

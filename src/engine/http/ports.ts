@@ -50,6 +50,9 @@ export abstract class Secrets implements SecretsPort {
 export abstract class Blobs implements BlobsPort {
   abstract put(...of: Parameters<BlobsPort['put']>): ReturnType<BlobsPort['put']>;
   abstract get(hash: string): ReturnType<BlobsPort['get']>;
+  abstract read(...of: Parameters<BlobsPort['read']>): ReturnType<BlobsPort['read']>;
+  abstract remove(hash: string): Promise<void>;
+  abstract isRemoved(hash: string): boolean;
 }
 
 /** The log, for reading only. */

@@ -1,8 +1,8 @@
 // Stores blobs atomically as `<xx>/<hash>` in a local directory, which several replicas may share.
 import { createHash, randomBytes, type Hash } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
-import { mkdir, open, readdir, rename, rm, stat, unlink, type FileHandle } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, open, readdir, rename, rm, stat, unlink, writeFile, type FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { Transform, type Readable } from 'node:stream';
 import { errorCodeOf, systemClock } from '#kernel';
 import { BlobTooLarge, type Blobs, type StoredBlob } from './blobs.ts';
@@ -54,24 +54,47 @@ class BlobsDirectory implements Blobs {
   }
 
   async get(hash: string): Promise<{ size: number; content: Readable } | undefined> {
-    if (!HASH.test(hash)) return undefined;
-    const path = this.pathOf(hash);
-    let file: FileHandle;
-    try {
-      file = await open(path, 'r');
-    } catch (error) {
-      if (errorCodeOf(error) === 'ENOENT') return undefined;
-      throw error;
-    }
+    const file = await this.openIfStored(hash);
+    if (!file) return undefined;
     const { size } = await file.stat();
     const source = file.createReadStream();
-    const content = createHashVerifier(hash, path);
+    const content = createHashVerifier(hash, this.pathOf(hash));
     source.on('error', (error) => content.destroy(error));
     content.on('close', () => source.destroy());
     return { size, content: source.pipe(content) };
   }
 
+  async read(hash: string, at: number, length: number): Promise<Buffer | undefined> {
+    const file = await this.openIfStored(hash);
+    if (!file) return undefined;
+    try {
+      const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, at);
+      return buffer.subarray(0, bytesRead);
+    } finally {
+      await file.close();
+    }
+  }
+
+  remove(hash: string): Promise<void> {
+    return removeForGood(this.pathOf(hash));
+  }
+
+  isRemoved(hash: string): boolean {
+    return isRemovedForGood(this.pathOf(hash));
+  }
+
+  private async openIfStored(hash: string): Promise<FileHandle | undefined> {
+    if (!HASH.test(hash)) return undefined;
+    try {
+      return await open(this.pathOf(hash), 'r');
+    } catch (error) {
+      if (errorCodeOf(error) === 'ENOENT') return undefined;
+      throw error;
+    }
+  }
+
   private pathOf(hash: string): string {
+    if (!HASH.test(hash)) throw new Error(`${hash} is not a hash`);
     return join(this.directory, hash.slice(0, 2), hash);
   }
 
@@ -81,6 +104,8 @@ class BlobsDirectory implements Blobs {
     const directory = join(this.directory, hash.slice(0, 2));
     await mkdir(directory, { recursive: true, mode: 0o700 });
     if (!existsSync(path)) await rename(incoming, path);
+    // Check for the removal marker after writing, because another replica may be removing this file at the same moment.
+    if (isRemovedForGood(path)) await rm(path, { force: true });
     for (const entry of [directory, this.directory]) await syncDirectory(entry);
   }
 }
@@ -118,6 +143,19 @@ function createHashVerifier(hash: string, path: string): Transform {
       else done(new BlobDamaged(path));
     },
   });
+}
+
+const removalMarkerPathOf = (file: string): string => `${file}.withdrawn`;
+
+export const isRemovedForGood = (file: string): boolean => existsSync(removalMarkerPathOf(file));
+
+/** A marker takes the file's place, so that neither another replica nor a restore brings it back. */
+export async function removeForGood(file: string): Promise<void> {
+  if (isRemovedForGood(file) && !existsSync(file)) return;
+  await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+  await writeFile(removalMarkerPathOf(file), '', { mode: 0o600 });
+  await rm(file, { force: true });
+  await syncDirectory(dirname(file));
 }
 
 export async function syncDirectory(directory: string): Promise<void> {

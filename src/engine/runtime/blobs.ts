@@ -9,12 +9,18 @@ export interface StoredBlob {
 
 export interface Blobs {
   /**
-   * Stores a stream under its hash. Identical content is stored once, and a failure leaves nothing behind.
+   * Stores a stream under its hash, unless it was removed before. Identical content is stored once, and a failure leaves
+   * nothing behind.
    * @throws BlobTooLarge if the content exceeds `limit` bytes
    */
   put(content: Readable, limit: number): Promise<StoredBlob>;
   /** Returns undefined if there is no such blob. */
   get(hash: string): Promise<{ size: number; content: Readable } | undefined>;
+  /** Reads a part, which is not checked against the hash. Returns undefined if there is no such blob. */
+  read(hash: string, at: number, length: number): Promise<Buffer | undefined>;
+  /** Deletes a blob for good. */
+  remove(hash: string): Promise<void>;
+  isRemoved(hash: string): boolean;
 }
 
 export class BlobTooLarge extends Error {

@@ -1,16 +1,12 @@
-// Stores published pictures, audio and video under their hashes. Unlike evidence, they can be removed. A marker file
-// then takes their place, so that neither another replica nor a restore brings them back.
+// Stores published pictures, audio and video under their hashes.
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { INCOMING, syncDirectory } from './blobs-directory.ts';
+import { INCOMING, isRemovedForGood, removeForGood, syncDirectory } from './blobs-directory.ts';
 
 /** A subfolder of the evidence directory, which all replicas share. */
 export const PUBLISHED = 'published';
-
-export const removalMarkerPathOf = (file: string): string => `${file}.withdrawn`;
 
 /** Offsets of the first and the last byte. */
 export interface ByteRange {
@@ -46,17 +42,12 @@ export class PublishedFiles {
     return (await open(this.pathOf(hash), 'r')).createReadStream(range);
   }
 
-  async remove(hash: string): Promise<void> {
-    const file = this.pathOf(hash);
-    if (this.isRemoved(hash) && !existsSync(file)) return;
-    await mkdir(this.directory, { recursive: true, mode: 0o700 });
-    await writeFile(removalMarkerPathOf(file), '', { mode: 0o600 });
-    await rm(file, { force: true });
-    await syncDirectory(this.directory);
+  remove(hash: string): Promise<void> {
+    return removeForGood(this.pathOf(hash));
   }
 
   isRemoved(hash: string): boolean {
-    return existsSync(removalMarkerPathOf(this.pathOf(hash)));
+    return isRemovedForGood(this.pathOf(hash));
   }
 
   private pathOf(hash: string): string {

@@ -1,6 +1,6 @@
 // Attaches files to a proposal, and removes them. Each change is a revision of the text.
 // A revision may be public, so it lists only ids. What each id stands for is in an event that only members can read.
-import { evidenceRejections, type EvidenceEvent } from '#community';
+import { evidenceRejections, type EvidenceEvent, type EvidenceFiled } from '#community';
 import {
   accept,
   contentHash,
@@ -28,13 +28,17 @@ const rejections = defineRejections({
 /** The id fixes the file's content without giving away its hash, which is its address in the evidence store. */
 export const attachmentIdOf = (proposal: string, hash: string): string => contentHash({ hash, proposal });
 
-type Filing = Pick<EvidenceEvent['data'], 'size' | 'mediaType'>;
+type Filing = Pick<EvidenceFiled['data'], 'size' | 'mediaType'>;
 
-/** How a file was filed as evidence, or null if it never was. */
+/** How a file was filed as evidence, or null if it never was or has been deleted. */
 export const filingFold: Fold<EvidenceEvent, Filing | null> = {
   name: 'evidence-filing',
   initial: null,
-  evolve: (filing, { type, data }) => (type === 'EvidenceFiled' ? data : ignoreUnknown(filing, type)),
+  evolve(filing, { type, data }) {
+    if (type === 'EvidenceFiled') return data;
+    if (type === 'EvidenceFiledAgain') return filing;
+    return type === 'EvidenceDeleted' ? null : ignoreUnknown(filing, type);
+  },
 };
 
 function revisionWith(present: ExistingProposal, attachments: readonly string[]): ProposalEvent {

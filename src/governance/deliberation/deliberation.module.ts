@@ -1,9 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { AdmissionController } from './admission.controller.ts';
 import { AmendmentController } from './amendment.controller.ts';
-import { AttachmentController } from './attachment.controller.ts';
 import * as attachmentHandlers from './attachment.handlers.ts';
 import { CommentController } from './comment.controller.ts';
 import * as handlers from './deliberation.handlers.ts';
@@ -12,7 +10,6 @@ import { ProtocolHistoryController, RevisionController } from './texts.controlle
 
 @Module(
   featureModule({
-    imports: [EvidenceModule],
     registry: deliberationRegistry,
     handlers: [handlers, attachmentHandlers],
     controllers: [
@@ -21,7 +18,6 @@ import { ProtocolHistoryController, RevisionController } from './texts.controlle
       AdmissionController,
       CommentController,
       AmendmentController,
-      AttachmentController,
     ],
   }),
 )

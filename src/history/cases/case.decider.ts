@@ -69,7 +69,10 @@ interface StatingContext extends Speaker, Act {
 export const evidenceFilerFold: Fold<EvidenceEvent, string | null> = {
   name: 'evidence-filer',
   initial: null,
-  evolve: (by, { type, data }) => (type === 'EvidenceFiled' ? data.by : by),
+  evolve(by, { type, data }) {
+    if (type === 'EvidenceDeleted') return null;
+    return type === 'EvidenceFiled' ? data.by : by;
+  },
 };
 
 /**

@@ -3,8 +3,8 @@ import { Controller, Get, Header, Post, Put, Res, type StreamableFile } from '@n
 import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { defenceLogView } from '#defence/defence-log';
-import { getsOriginal } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { EvidenceDownloads } from '#defence/defence-log/evidence-downloads.service.ts';
 import { FiledEvidence } from '#defence/defence-log/evidence.controller.ts';
 import {
   Acting,
@@ -66,6 +66,7 @@ const BAD_NAMES = ['CannotBeNamed', 'TooFewJudgesLeft', 'FirstNamesKept'];
 export class CasesController {
   constructor(
     private readonly commands: Commands,
+    private readonly downloads: EvidenceDownloads,
     private readonly files: EvidenceFiles,
     private readonly secrets: Secrets,
     private readonly views: Views,
@@ -100,6 +101,7 @@ export class CasesController {
     'MediaTypeNotTaken',
     'EvidenceEmpty',
     'EvidenceIncomplete',
+    'EvidenceIsDeleted',
     'EvidenceStoreUnavailable',
   )
   async file(
@@ -205,10 +207,10 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Download a file attached to a case',
-    'For everybody who may see the case. Except for its judges, auditors and the uploader, photos come without their GPS position.',
+    'For everybody who may see the case. Except for its judges, auditors and the uploader, photos and films come without their GPS position.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
-  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
+  @Rejects('EvidenceIsRemoved', 'EvidenceIsDeleted', 'PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async evidence(
@@ -225,6 +227,6 @@ export class CasesController {
     const file = defence.tables.evidence.get(hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));
     const isJudge = viewer.person !== undefined && row.judges?.includes(viewer.person) === true;
-    return this.files.download(file, isJudge || getsOriginal(viewer, file));
+    return this.downloads.download(file, viewer, { isJudge });
   }
 }

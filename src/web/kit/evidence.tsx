@@ -1,5 +1,5 @@
-// Displays evidence files. Photos are served without their GPS position; a film has no link unless the reader may have its original.
-import { canStripMetadata, getsOriginal, mayHoldPosition } from '#community';
+// Displays evidence files. One that cannot lose its GPS position has no link, unless the reader may have its original.
+import { cannotBeCleaned, canStripMetadata, getsOriginal } from '#community';
 import type { EvidenceRow } from '#defence/defence-log';
 import type { Visit } from '../visit.ts';
 
@@ -23,7 +23,7 @@ export function EvidenceLink({
   isJudge,
   pathOf = defaultEvidencePath,
 }: Props & { readonly file: EvidenceRow; readonly text: string }) {
-  const isWithheld = mayHoldPosition(file) && !canStripMetadata(file) && !isJudge && !getsOriginal(visit.viewer, file);
+  const isWithheld = cannotBeCleaned(file) && !isJudge && !getsOriginal(visit.viewer, [file.by]);
   if (!isWithheld) return <a href={pathOf(file)}>{text}</a>;
   return (
     <>

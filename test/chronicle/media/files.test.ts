@@ -1,13 +1,19 @@
 // What becomes of a file before it is published.
+import { hash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
 import { crc32, deflateSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
 import sharp from 'sharp';
 import { parseRange } from '#chronicle/media/byte-range.ts';
+import { EarlyFilms } from '#chronicle/media/early-films.service.ts';
 import { preparePicture } from '#chronicle/media/picture.ts';
 import { prepareRecording } from '#chronicle/media/recording.ts';
 import { stripPictureMetadata } from '#community';
+import { openBlobsDirectory, PublishedFiles } from '#runtime';
+import { box, bytesOf, webm } from '../../support/film.ts';
 import { EXIF, jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
-import { box, newFilm, newPicture, plainPicture } from './pictures.ts';
+import { temporaryDirectory } from '../../support/temporary.ts';
+import { newFilm, newPicture, plainPicture } from './pictures.ts';
 
 const refusal = (name: string) => expect.objectContaining({ name });
 const pixelsOf = ({ bytes }: { readonly bytes: Buffer }) => sharp(bytes).raw().toBuffer();
@@ -125,62 +131,27 @@ describe('a picture', () => {
     await expect(publish(damaged)).rejects.toEqual(refusal('MediumNotSupported'));
   });
 
-  test('in HEIC is refused with a specific reason', () => {
-    expect(() => prepareRecording(box('ftyp', 'heic'))).toThrow(refusal('HeicNotSupported'));
+  test('in HEIC is refused with a specific reason', async () => {
+    await expect(prepareRecording(box('ftyp', 'heic'))).rejects.toEqual(refusal('HeicNotSupported'));
   });
 });
 
 describe('a recording', () => {
-  test('from a phone loses its GPS position, and its frames keep their offsets', () => {
+  test('from a phone loses its GPS position, and its frames keep their offsets', async () => {
     const original = newFilm();
-    const film = prepareRecording(Buffer.from(original));
+    const film = await prepareRecording(Buffer.from(original));
     expect(film).toMatchObject({ kind: 'film', mediaType: 'video/mp4' });
     expect([original.includes(POSITION), film?.bytes.includes(POSITION)]).toEqual([true, false]);
     const frames = original.indexOf('mdat');
     expect(film?.bytes.subarray(frames)).toEqual(original.subarray(frames));
   });
 
-  const numbers = (...values: readonly number[]) => Buffer.from(Uint32Array.from(values).buffer).swap32();
-
-  /** Three positions in two chunks, with a frame before, between and after them. The chunks start at 25 and 50. */
-  function filmWithRoute(tables: readonly Buffer[], ...more: readonly Buffer[]): Buffer {
-    const track = (handler: string, ...rest: readonly Buffer[]) =>
-      box('trak', box('mdia', box('hdlr', Buffer.alloc(8), handler), ...rest));
-    const runs = box('stsc', numbers(0, 2, 1, 2, 1, 2, 1, 1));
-    return Buffer.concat([
-      box('ftyp', 'mp42'),
-      box('mdat', 'frame', '52.5,13.40', '52.5,13.41', 'frame', '52.5,13.42', 'frame'),
-      box('moov', track('vide'), track('meta', box('minf', box('stbl', runs, ...tables)))),
-      ...more,
-    ]);
-  }
-  const [SIZES, OFFSETS] = [box('stsz', numbers(0, 0, 3, 12, 8, 10)), box('stco', numbers(0, 2, 25, 50))];
-
   test.each([
-    ['of several sizes', [SIZES, OFFSETS]],
-    ['of one size, in a large file', [box('stsz', numbers(0, 10, 3)), box('co64', numbers(0, 2, 0, 25, 0, 50))]],
-  ])('from a drone loses its route, in samples %s, and keeps its frames', (_, tables) => {
-    const samples = prepareRecording(filmWithRoute(tables))?.bytes.toString('latin1', 20, 65);
-    expect(samples).toBe(`frame${'\0'.repeat(20)}frame${'\0'.repeat(10)}frame`);
-  });
-
-  test.each([
-    ['outside the file', filmWithRoute([SIZES, box('stco', numbers(0, 2, 25, 5_000))])],
-    ['in a table that is cut short', filmWithRoute([box('stsz', numbers(0, 0, 3, 12)), OFFSETS])],
-  ])('whose route lies %s is refused', (_, film) => {
-    expect(() => prepareRecording(film)).toThrow(refusal('MediumNotSupported'));
-  });
-
-  test.each([
-    ['in fragments', filmWithRoute([SIZES, OFFSETS], box('moof'))],
-    ['in a WebM’s subtitles', Buffer.from('\x1a\x45\xdf\xa3 webm V_VP9 D_WEBVTT/SUBTITLES', 'latin1')],
-    ['in a WebM’s tags', Buffer.from('\x1a\x45\xdf\xa3 webm V_VP9 LOCATION', 'latin1')],
-  ])('whose route lies %s is refused for that', (_, film) => {
-    expect(() => prepareRecording(film)).toThrow(refusal('RouteNotRemovable'));
-  });
-
-  test('that is cut short is refused', () => {
-    expect(() => prepareRecording(newFilm().subarray(0, -1))).toThrow(refusal('MediumNotSupported'));
+    ['RouteNotRemovable', 'may have a route in its subtitles', webm(['V_VP9', 'D_WEBVTT/SUBTITLES'])],
+    ['RouteNotRemovable', 'is a film in the container of a sound', bytesOf('OggS \x80theora')],
+    ['MediumNotSupported', 'is cut short', newFilm().subarray(0, -1)],
+  ])('is refused with %s if it %s', async (name, _, film) => {
+    await expect(prepareRecording(film)).rejects.toEqual(refusal(name));
   });
 
   test.each([
@@ -188,12 +159,34 @@ describe('a recording', () => {
     ['audio/mpeg', Buffer.from('ID3\x04')],
     ['audio/ogg', Buffer.from('OggS')],
     ['audio/wav', Buffer.from('RIFF....WAVE')],
-    ['audio/webm', Buffer.from('\x1a\x45\xdf\xa3 webm A_OPUS', 'latin1')],
-    ['video/webm', Buffer.from('\x1a\x45\xdf\xa3 webm V_VP9', 'latin1')],
+    ['audio/webm', webm(['A_OPUS'])],
+    ['video/webm', webm(['V_VP9'])],
     [undefined, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>')],
     [undefined, Buffer.alloc(0)],
-  ])('gets the type %s from its content', (mediaType, file) => {
-    expect(prepareRecording(file)?.mediaType).toBe(mediaType);
+  ])('gets the type %s from its content', async (mediaType, file) => {
+    expect((await prepareRecording(file))?.mediaType).toBe(mediaType);
+  });
+
+  test('that an earlier version stored with its position is cleaned as it is served, or not served', async () => {
+    const directory = temporaryDirectory();
+    await openBlobsDirectory(directory.path);
+    const files = new PublishedFiles(directory.path);
+    const early = new EarlyFilms(files);
+    async function serve(file: Buffer, range?: { start: number; end: number }) {
+      await files.put(hash('sha256', file), file);
+      const cleaning = await early.findCleaning(hash('sha256', file), file.length);
+      return typeof cleaning === 'string' ? cleaning : buffer(await early.open(hash('sha256', file), cleaning, range));
+    }
+    try {
+      const film = newFilm();
+      const clean = (await prepareRecording(Buffer.from(film)))?.bytes;
+      expect(await serve(film)).toEqual(clean);
+      expect(await serve(film, { start: 26, end: 49 })).toEqual(clean?.subarray(26, 50));
+      expect(await serve(webm(['V_MPEG4/ISO/AVC']))).toBe('impossible');
+      expect(await serve(bytesOf('ID3\x04'))).toBe('needless');
+    } finally {
+      directory.remove();
+    }
   });
 });
 

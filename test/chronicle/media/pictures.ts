@@ -1,6 +1,7 @@
 // Files to publish, and a way to add them over HTTP.
 import { randomBytes, randomUUID } from 'node:crypto';
 import sharp from 'sharp';
+import { box, bytesOf, samplesAt, track } from '../../support/film.ts';
 import { POSITION } from '../../support/photo.ts';
 import type { Reply } from '../../support/requests.ts';
 
@@ -15,26 +16,12 @@ export const newPicture = (width = 16, height = 12): Promise<Buffer> =>
 export const plainPicture = (width: number, height = width, background = 'grey') =>
   sharp({ create: { width, height, background, channels: 4 } });
 
-/** A box of an MP4 file. */
-export function box(name: string, ...content: readonly (string | Buffer)[]): Buffer {
-  const bytes = Buffer.concat([Buffer.alloc(4), ...[name, ...content].map((part) => Buffer.from(part))]);
-  bytes.writeUInt32BE(bytes.length);
-  return bytes;
+/** A phone's MP4, with its position. Its frame is the last 100 bytes. */
+export function newFilm(handler = 'vide'): Buffer {
+  const start = (frame: number) =>
+    bytesOf(box('ftyp', 'mp42'), box('moov', box('udta', POSITION), track(handler, samplesAt([frame, 100]))));
+  return bytesOf(start(start(0).length + 8), box('mdat', randomBytes(100)));
 }
-
-/** The outline of a phone's MP4, with the position wherever phones put it. It does not play. */
-export const newFilm = (handler = 'vide'): Buffer =>
-  Buffer.concat([
-    box('ftyp', 'mp42'),
-    box('uuid', POSITION),
-    box(
-      'moov',
-      box('udta', box('loci', POSITION)),
-      box('meta', POSITION),
-      box('trak', box('mdia', box('hdlr', Buffer.alloc(8), handler)), box('udta', POSITION)),
-    ),
-    box('mdat', randomBytes(100)),
-  ]);
 
 interface Author {
   readonly token: string | undefined;

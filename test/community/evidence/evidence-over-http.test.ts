@@ -5,6 +5,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { bytesOf, filmAt } from '../../support/film.ts';
+import { jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { call, done, positionOf, showing } from '../../support/requests.ts';
@@ -97,16 +99,17 @@ describe('over HTTP', () => {
     const first = await file(bytes, { type: 'image/png' });
     for (const again of [await file(bytes), await file(bytes, { token: town.oren.token, type: 'video/mp4' })])
       expect(again).toEqual(first);
-    expect(filings(first.body.hash)).toMatchObject([{ position: first.body.position, metadata: { actor: mira.id } }]);
+    expect(filings(first.body.hash)).toMatchObject([
+{ position: first.body.position, data: { by: mira.id } }, { data: { by: town.oren.id } }]);
   });
 
-  test('the same content sent by many people at once is filed once', async () => {
+  test('the same content sent by many people at once is stored once, and recorded once for each', async () => {
     const bytes = content();
     const answers = await Promise.all(
       [mira, town.zara, town.oren, town.iva, mira].map(({ token }) => file(bytes, { token })),
     );
     expect(new Set(answers.map(({ status, body }) => JSON.stringify([status, body]))).size).toBe(1);
-    expect(filings(sha256(bytes))).toHaveLength(1);
+    expect(filings(sha256(bytes))).toHaveLength(4);
     expect(kept().filter((name) => name === sha256(bytes))).toHaveLength(1);
   });
 
@@ -159,6 +162,38 @@ describe('over HTTP', () => {
       expect(found.headers.get('content-disposition')).toBe(`attachment; filename="${body.hash}.${ending}"`);
     },
   );
+
+  const downloaded = async ({ body }: Filed, { token }: Townsperson) =>
+    Buffer.from(await (await read(body.hash, token, `?waitFor=${body.position}`)).arrayBuffer());
+
+  test.each(['video/mp4', 'application/pdf', 'audio/mp4', 'image/gif', BYTES])(
+    'a film that is filed as %s has its position only for those who uploaded it',
+    async (type) => {
+      const frame = content(40_000);
+      const film = Buffer.from(filmAt(POSITION, frame));
+      const filed = await file(film, { type });
+      await file(film, { type, token: town.oren.token });
+      const copy = await downloaded(filed, town.iva);
+      expect([copy.length, copy.includes(frame), copy.includes(POSITION)]).toEqual([film.length, true, false]);
+      for (const uploader of [mira, town.oren]) expect((await downloaded(filed, uploader)).equals(film)).toBe(true);
+    },
+  );
+
+  test('a photo that is filed as a document loses its position, and the film that follows its picture', async () => {
+    const photo = withPosition(bytesOf('\xff\xd8', jpegSegment(0xda, 'head'), 'PIXELS\xff\xd9'));
+    const filed = await file(Buffer.concat([photo, filmAt(POSITION, 'frame')]), { type: 'application/pdf' });
+    const copy = await downloaded(filed, town.iva);
+    expect([copy.includes('PIXELS'), copy.includes(POSITION)]).toEqual([true, false]);
+  });
+
+  test.each([
+    ['text/plain', 'RIFF....AVI '],
+    ['video/x-unheard-of', 'UNKNOWN'],
+  ])('a film of type %s that cannot be cleaned is only for its uploader', async (type, start) => {
+    const filed = await file(Buffer.from(start + POSITION), { type });
+    expect(JSON.parse(String(await downloaded(filed, town.iva)))).toMatchObject({ name: 'PictureNotCleanable' });
+    expect(String(await downloaded(filed, mira))).toBe(start + POSITION);
+  });
 
   test('a form, a JSON body and a malformed type are refused', async () => {
     for (const type of ['multipart/form-data; boundary=x', 'image/png, text/html', `image/${'x'.repeat(100)}`]) {

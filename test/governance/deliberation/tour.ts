@@ -118,7 +118,7 @@ async function amendments(town: WatchedTown, path: string): Promise<void> {
 }
 
 async function attachments(town: WatchedTown, path: string): Promise<void> {
-  const { oren, iva, merle, does, refuses, refusesEach, readsAll } = town;
+  const { oren, iva, anke, merle, does, refuses, refusesEach, readsAll } = town;
   const { hash } = (await town.uploads(oren, '/evidence', 'text/plain', 'Ferns: £850')).body;
   const file = { hash, name: town.personal('Quote from the nursery.txt') };
   await refuses('NotTheProposer', iva, `POST ${path}`, file);
@@ -133,5 +133,7 @@ async function attachments(town: WatchedTown, path: string): Promise<void> {
   await readsAll(iva, path, attachment);
   await refuses('NotFound', merle, `GET ${attachment}`);
   await does(oren, `DELETE ${attachment}`);
+  await refuses('EvidenceIsRemoved', iva, `GET ${attachment}`);
+  await readsAll(anke, attachment);
   await refuses('NoSuchAttachment', oren, `DELETE ${attachment}`);
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { MAX_FILE_BYTES } from '#history/case-files';
 import { attachmentIdOf } from '#governance/deliberation/attachment.ts';
+import { filmAt } from '../../support/film.ts';
 import type { Somebody } from '../../support/person.ts';
 import { jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
@@ -91,10 +92,11 @@ test('a file that may hold a position is left out unless it can be cleaned, and 
   const damaged = await upload('Tally', 'text/plain');
   writeFileSync(join(town.service.data, 'evidence', damaged.slice(0, 2), damaged), 'Talky');
   const untyped = await upload(`II*${POSITION}`, 'application/octet-stream');
-  const { html, text } = await (await disputeWith(heic, damaged, untyped)).named();
+  const misnamed = await upload(filmAt(POSITION, 'frame'), 'application/pdf');
+  const { html, text } = await (await disputeWith(heic, damaged, untyped, misnamed)).named();
   expect(enclosedIn(html)).toEqual([]);
   expect(text).toMatch(
-    /Evidence 1 is left out, .* GPS position .* Evidence 2 is left out, .* missing or damaged.* Evidence 3 is left out, .* GPS position/,
+    /Evidence 1 is left out, .* GPS position .* Evidence 2 is left out, .* missing or damaged.* Evidence 3 is left out, .* GPS position.* Evidence 4 is left out, .* GPS position/,
   );
 });
 

@@ -3,7 +3,9 @@
 export const defenceEvents = {
   acts: {
     CorroborationDeclined: 'Could not confirm a report of sabotage',
+    EvidenceDeleted: null,
     EvidenceFiled: 'Filed evidence',
+    EvidenceFiledAgain: 'Filed evidence that was already on record',
     SabotageCorroborated: 'Confirmed a report of sabotage',
     SabotageEvidenceAdded: 'Added a file to a report of sabotage',
     SabotageReported: 'Reported sabotage',
@@ -27,5 +29,7 @@ export const defenceEvents = {
     CorroborationDeclined: '{by} could not confirm the report {sabotage}.',
     SabotageEvidenceAdded: '{by} added evidence to the report {sabotage}.',
     EvidenceFiled: '{by} uploaded a file as evidence.',
+    EvidenceFiledAgain: '{by} uploaded a file that was already on record.',
+    EvidenceDeleted: 'An unused file was deleted, because whoever uploaded it was erased.',
   },
 };

@@ -22,7 +22,7 @@ export const attachments = {
   replace: 'Replace',
   remove: 'Remove',
   label: 'A photo or document',
-  hint: 'Only members can open it. It stays in the history if you remove it later.',
+  hint: 'Only members can open it. You can remove it until the vote is called.',
   submit: 'Attach it',
   full: message<{ most: number }>('A proposal can have at most {most} files. Replace or remove one to add another.'),
   supportEnds: 'This makes a new version of the proposal, so its supporters have to support it again.',

@@ -18,8 +18,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { listAttachments, maySeeAttachments } from '#governance/deliberation/attachments.queries.ts';
-import { textsView } from '#governance/deliberation/texts.view.ts';
+import { maySeeAttachments } from '#governance/deliberation/attachments.queries.ts';
 import { proposalRejections } from '#governance/proposal-state/rejections.ts';
 import { proposalActionsFor } from '#governance/proposals/possible.ts';
 import { REVISABLE } from '#governance/proposals/revising.ts';
@@ -29,9 +28,9 @@ import { loadProposalSubject } from '../proposals/subjects.ts';
 import { renderRevisionWarning } from '../sessions/emergency-offer.page.tsx';
 import { AttachFile, RemoveAttachment } from '#governance/deliberation/attachment.commands.ts';
 import { AttachmentsPage } from './attachments.page.tsx';
-import { attachmentsPath, namesakesOf } from './attachments.tsx';
+import { attachmentsPath, namesakesOf, readAttachments } from './attachments.tsx';
 
-/** Checks before the upload is filed, because evidence stays for good. The decider checks again. */
+/** Checks before the upload is filed, because a filed file stays. The decider checks again. */
 async function assertMayAttach(visit: Visit): Promise<void> {
   const { proposer, state } = (await loadProposalSubject(visit)).row;
   if (proposer !== visit.viewer.person) throw proposalRejections.NotTheProposer();
@@ -51,10 +50,10 @@ export class AttachmentPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     if (!maySeeAttachments(visit.viewer)) throw communityRejections.MembersOnly();
     const { proposal = '' } = visit.params;
-    const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
+    const tables = await visit.read(protocolStatusView);
     const row = findVisibleProposal(tables, visit.viewer, proposal) ?? notFound('proposal', proposal);
     const mayChange = !visit.isPast && proposalActionsFor(tables, visit.viewer, row, visit).revise;
-    const files = listAttachments(texts, visit, proposal);
+    const files = await readAttachments(visit, proposal);
     const replaces = visit.submittedField('replaces') ?? visit.query['replaces'];
     const replaced = mayChange ? files.find(({ key }) => key === replaces) : undefined;
     const namesake = mayChange
@@ -94,7 +93,7 @@ export class AttachmentPages {
     const replaces = visit.submittedField('replaces');
     const command = await toValidatedCommand(AttachFile, { ...visit.params, hash, name, replaces });
     const { proposal } = command;
-    const files = replaces === undefined ? listAttachments(await visit.read(textsView), visit, proposal) : [];
+    const files = replaces === undefined ? await readAttachments(visit, proposal) : [];
     const namesake = files.findLast((earlier) => earlier.name === command.name && earlier.hash !== hash);
     const next = namesake ? `${attachmentsPath(proposal)}?namesake=${namesake.key}` : `/proposals/${proposal}`;
     return this.forms.choose(command, acting, next);

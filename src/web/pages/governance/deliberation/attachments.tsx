@@ -1,6 +1,7 @@
 // Shows a proposal's attachments beside its text.
 import type { ComponentChildren } from 'preact';
-import { canStripMetadata } from '#community';
+import { cannotBeCleaned, canStripMetadata } from '#community';
+import { fileUsesView, isFileGone } from '#defence/defence-log';
 import { isolate } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
@@ -16,6 +17,14 @@ import { textsView } from '#governance/deliberation/texts.view.ts';
 import type { AllowedProposalActions } from '#governance/proposals/possible.ts';
 
 export const attachmentsPath = (proposal: string): string => `/proposals/${proposal}/attachments`;
+
+/** The files of the text. A page of the past leaves out those that are gone since. */
+export async function readAttachments(visit: Visit, proposal: string): Promise<Attachment[]> {
+  const files = listAttachments(await visit.read(textsView), visit, proposal);
+  if (!visit.isPast || files.length === 0) return files;
+  const uses = await visit.readPresent(fileUsesView);
+  return files.filter(({ hash }) => !isFileGone(uses, visit.viewer, hash));
+}
 
 const attachmentNameOf = ({ words }: Visit, { name }: Attachment): string =>
   name === null ? words.attachments.unnamed : isolate(name);
@@ -52,6 +61,7 @@ export function AttachmentItem({ visit, file, files, children }: ItemProps) {
     <>
       {formatFileSize(visit, file.size)}
       {namesakesOf(file, files).length > 1 && ` · ${words.attachedAt({ when: visit.say.dayAndTime(file.attachedAt) })}`}
+      {cannotBeCleaned(file) && ` · ${visit.words.defence.withheld}`}
       {isPhoto && (
         <>
           {' · '}
@@ -73,12 +83,11 @@ export function AttachmentItem({ visit, file, files, children }: ItemProps) {
 /** The files of the current text, and the proposer's way to change them. Non-members learn only how many there are. */
 export async function renderAttachments(visit: Visit, proposal: string, possible: AllowedProposalActions) {
   const words = visit.words.attachments;
-  const texts = await visit.read(textsView);
   if (!maySeeAttachments(visit.viewer)) {
-    const count = currentAttachmentIds(texts, proposal).length;
+    const count = currentAttachmentIds(await visit.read(textsView), proposal).length;
     return count > 0 && <p class="soft attached">{words.forMembers({ count })}</p>;
   }
-  const files = listAttachments(texts, visit, proposal);
+  const files = await readAttachments(visit, proposal);
   const mayChange = possible.revise && !visit.isPast;
   if (files.length === 0)
     return (

@@ -1,6 +1,7 @@
 // Puts every field of a proposal's text into words, so that two texts can be compared.
 import { FOUNDING_RULES } from '#community';
 import { holdsView } from '#custody';
+import { fileUsesView, isFileGone } from '#defence/defence-log';
 import { readsCommunity } from '#kernel';
 import { clauseInWords, humaniseCode, protocolInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
@@ -35,12 +36,13 @@ export interface FieldInWords {
 
 /** Reads the views that name what a text refers to. */
 export async function readFieldSources(visit: Visit) {
-  const [tables, texts, holds] = await Promise.all([
+  const [tables, texts, holds, uses] = await Promise.all([
     visit.read(protocolStatusView),
     visit.read(textsView),
     visit.read(holdsView),
+    visit.readPresent(fileUsesView),
   ]);
-  return { visit, tables, texts, holds };
+  return { visit, tables, texts, holds, uses };
 }
 
 export type FieldSources = Awaited<ReturnType<typeof readFieldSources>>;
@@ -158,8 +160,10 @@ const FIELDS: Readonly<Record<Field, (text: ComparedText, sources: FieldSources)
     const text = titles.length === 0 ? fields.noProposal : visit.say.list(titles);
     return { label: fields.requires, text, identity: ids.join() };
   },
-  attachments({ proposal, attachments }, { visit, texts }) {
-    const files = attachments.flatMap((id) => findAttachment(texts, visit, proposal, id) ?? []);
+  attachments({ proposal, attachments }, { visit, texts, uses }) {
+    const files = attachments
+      .flatMap((id) => findAttachment(texts, visit, proposal, id) ?? [])
+      .filter(({ hash }) => !isFileGone(uses, visit.viewer, hash));
     const text = files.map((file) => describeAttachment(visit, file)).join(', ');
     return { label: visit.words.record.compare.facts.files, text };
   },

@@ -1,9 +1,9 @@
 // Chooses the evidence for a copy with names, and prepares each file to be enclosed in its page.
 import { hash as hashOf } from 'node:crypto';
 import { evidenceIn, type ListedEvidence, type ReasonLeftOut, type Selection } from '#history/case-files';
-import { extensionOf } from '#community';
+import { detectCameraFormat, extensionOf } from '#community';
 import type { EvidenceFiles } from '#community/evidence/evidence.service.ts';
-import { defenceLogView, findEvidence, type EvidenceRow } from '#defence/defence-log';
+import { defenceLogView, fileUsesView, findEvidence, isFileGone, type EvidenceRow } from '#defence/defence-log';
 import { Rejection, type Recorded } from '#kernel';
 import { BlobDamaged } from '#runtime';
 import type { Visit } from '#web/visit.ts';
@@ -35,15 +35,17 @@ export async function listExhibits(
   { entries, story }: Selection,
   attached: readonly string[],
 ): Promise<Exhibit[]> {
-  const defence = await visit.read(defenceLogView);
+  const [defence, uses] = await Promise.all([visit.read(defenceLogView), visit.readPresent(fileUsesView)]);
   const inStory = new Set(story);
   const belongs = (entry: Recorded, hash: string): boolean =>
     entry.type === 'AttachmentAdded'
       ? attached.includes(hash)
       : inStory.has(entry.position) || entry.type.startsWith('Batch');
-  // Whoever sees a case may open its files. All other evidence is for members.
-  const findRow = (entry: Recorded, hash: string): EvidenceRow | undefined =>
-    entry.type.startsWith('Case') ? defence.evidence.get(hash) : findEvidence(defence, visit.viewer, hash);
+  const findRow = (entry: Recorded, hash: string): EvidenceRow | undefined => {
+    if (isFileGone(uses, visit.viewer, hash)) return undefined;
+    // Whoever sees a case may open its files. All other evidence is for members.
+    return entry.type.startsWith('Case') ? defence.evidence.get(hash) : findEvidence(defence, visit.viewer, hash);
+  };
   const mentions = entries.flatMap((entry) =>
     evidenceIn(entry).flatMap((hash) => (belongs(entry, hash) ? { hash, entry, row: findRow(entry, hash) } : [])),
   );
@@ -69,7 +71,7 @@ async function enclose(files: EvidenceFiles, exhibit: Exhibit, room: number): Pr
   const read = await files.readCleaned(hash).catch(ignoreLostFile);
   if (!read) return without('unreadable');
   if (!Buffer.isBuffer(read)) return { ...exhibit, content: read, cleaned: hashOf('sha256', read.bytes) };
-  if (mayHoldPosition(row)) return without('position');
+  if (mayHoldPosition(row) || detectCameraFormat(read)) return without('position');
   return { ...exhibit, content: { type: row.mediaType, bytes: read } };
 }
 

@@ -101,7 +101,7 @@ const SEQUENCES: readonly Sequence[] = [
     link: ({ proposal }) => proposal,
   },
   { steps: ['Grandfathered'], of: ['ProtocolEnacted'], link: ({ protocol }) => protocol },
-  { steps: ['EvidenceFiled'], link: ({ hash }) => hash },
+  { steps: ['EvidenceFiled', 'EvidenceFiledAgain'], link: ({ hash }) => hash },
   { steps: ['MediumAdded', 'MediumDescribed'], link: ({ medium }) => medium },
   { steps: ['AlertRoundTaken', 'AlertSent'], link: ({ owed, subject }) => owed?.subject ?? subject },
 ];

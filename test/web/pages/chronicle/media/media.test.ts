@@ -8,12 +8,12 @@ import type { TestTown } from '../../../../support/town.ts';
 import { openTown } from '../../../../support/town-builders.ts';
 import {
   addPicture,
-  box,
   EVERYTHING_PUBLIC,
   newFilm,
   newPicture,
   upload,
 } from '../../../../chronicle/media/pictures.ts';
+import { box } from '../../../../support/film.ts';
 import { POSITION } from '../../../../support/photo.ts';
 import { Browser, browserOf } from '../../../../support/plain-browser.ts';
 import { fieldsOn } from '../../../form-fields.ts';

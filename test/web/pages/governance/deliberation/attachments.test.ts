@@ -1,14 +1,19 @@
 // A proposal's files on its pages, without script: who can open them, and what the vote fixes.
 import { createHash, randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { attachmentIdOf } from '#governance/deliberation/attachment.ts';
 import { verifyCaseFile } from '#history/case-files';
 import { contentHash } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../../../support/case-file.ts';
+import { filmAt } from '../../../../support/film.ts';
+import { POSITION } from '../../../../support/photo.ts';
 import { Browser, browserOf } from '../../../../support/plain-browser.ts';
 import { openTown } from '../../../../support/town-builders.ts';
 import type { TestTown } from '../../../../support/town.ts';
+import { until } from '../../../../support/until.ts';
 import { fieldsOn } from '../../../form-fields.ts';
 
 let town: TestTown;
@@ -77,12 +82,14 @@ test('a double tap attaches once, and a refusal says what is wrong', async () =>
   expect(await town.reads(town.iva, at)).toMatchObject({ textRevision: 3 });
 });
 
-test('the text form keeps a file, and the history still has it after it is removed', async () => {
+test('the text form keeps a file, and the history still has it after it is removed, if a report cites it', async () => {
   const { id, at, download } = await proposalWithQuote();
   const form = fieldsOn((await atOren.open(`${at}/revisions`)).html, `${at}/revisions`);
   await atOren.send(`${at}/revisions`, { ...form, prose: 'The old one leaks oil.' });
   expect((await atIva.open(at)).text).toMatch(/leaks oil.*Hartley/);
 
+  const facility = await town.party('facility', 'Works');
+  await town.does(town.iva, 'POST /sabotage', { facility, statement: 'The price is forged.', evidence: [HASH] });
   const [before, day] = [await town.head(), town.in({}).slice(0, 10)];
   await town.passes({ days: 1 });
   await atOren.send(`${download}/removal`);
@@ -92,6 +99,53 @@ test('the text form keeps a file, and the history still has it after it is remov
   expect((await atIva.open(`/record/compare?about=${id}&from=${day}`)).text).toMatch(
     /Attached files Hartley’s quote.pdf \(.+?\) – .*Oren removed a file from/,
   );
+});
+
+test('a removed file is gone for other members, also from the past, and leaves the disk with its uploader’s erasure', async () => {
+  const kai = await town.member('Kai');
+  const atKai = await browserOf(town.service, kai.id);
+  const id = await town.makes(kai, 'POST /proposals', text);
+  const at = `/proposals/${id}`;
+  const scan = new File(['Identity card ZX-0000'], 'ZX-0000.pdf');
+  const hash = createHash('sha256').update('Identity card ZX-0000').digest('hex');
+  const download = `${at}/attachments/${attachmentIdOf(id, hash)}`;
+  await atKai.upload(`${at}/attachments`, scan);
+  const [before, day] = [await town.head(), town.in({}).slice(0, 10)];
+  await town.passes({ days: 1 });
+  const past = [at, `${at}/attachments`, `${at}/attachments.json`, download, `/evidence/${hash}`].map(
+    (path) => `${path}?asOf=${before}`,
+  );
+  const reads = [...past, download, `/evidence/${hash}`, `/record/compare?about=${id}&from=${day}`];
+  async function listShownTo(reader: Browser): Promise<string[]> {
+    const pages = await Promise.all(reads.map((path) => reader.open(path)));
+    return reads.filter((_, index) => pages[index]?.html.includes('ZX-0000'));
+  }
+  await atKai.send(`${download}/removal`);
+  expect([await listShownTo(atKai), await listShownTo(atIva)]).toEqual([reads, []]);
+  for (const path of [download, `/evidence/${hash}/picture`])
+    expect((await atIva.open(path)).text).toContain('This file was removed');
+
+  const own = await town.makes(town.iva, 'POST /proposals', text);
+  await town.does(town.iva, `POST /proposals/${own}/attachments`, { hash, name: 'Look.pdf' });
+  expect((await atIva.open(`/proposals/${own}/attachments/${attachmentIdOf(own, hash)}`)).status).toBe(410);
+
+  const stored = join(town.service.data, 'evidence', hash.slice(0, 2), hash);
+  expect(existsSync(stored)).toBe(true);
+  await town.does(await town.operator(), 'POST /erasures', { person: kai.id });
+  await until(() => !existsSync(stored));
+  expect((await atIva.open(download)).text).toContain('This file was deleted');
+  const again = await atOren.upload((await proposalWithQuote()).files, scan);
+  expect([again.text.includes('cannot be added again'), existsSync(stored)]).toEqual([true, false]);
+});
+
+test('a member gets a film without its position, and is told of one that cannot lose it', async () => {
+  const { id, at, files } = await proposalWithQuote();
+  const film = Buffer.from(filmAt(POSITION, 'THE-FRAME'));
+  await atOren.upload(files, new File([film], 'leak.mp4'));
+  const { html } = await atIva.open(`${files}/${attachmentIdOf(id, createHash('sha256').update(film).digest('hex'))}`);
+  expect([html.includes('THE-FRAME'), html.includes(POSITION)]).toEqual([true, false]);
+  await atOren.upload(files, new File(['RIFF....AVI '], 'leak.avi'));
+  expect((await atIva.open(at)).text).toMatch(/leak\.mp4 1 kB leak\.avi 1 kB · It may reveal where it was made/);
 });
 
 test('a photo that cannot be cleaned is withheld, and a voter finds several files folded', async () => {

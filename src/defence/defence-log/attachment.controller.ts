@@ -1,8 +1,10 @@
-// Routes for attaching files to a proposal, and for reading them.
+// Routes for attaching files to a proposal, and for reading them. They are here because a removed file stays readable
+// while a report, a handover or a case cites it.
 import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { communityRejections } from '#community';
-import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { findAttachment, listAttachments, maySeeAttachments, textsView } from '#governance';
+import { AttachFile, RemoveAttachment } from '#governance/deliberation/attachment.commands.ts';
 import {
   Acting,
   answer,
@@ -21,9 +23,10 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { AttachFile, RemoveAttachment } from './attachment.commands.ts';
-import { findAttachment, listAttachments, maySeeAttachments } from './attachments.queries.ts';
-import { textsView } from './texts.view.ts';
+import { PRESENT } from '#runtime';
+import { EvidenceDownloads } from './evidence-downloads.service.ts';
+import { isFileGone } from './file-uses.queries.ts';
+import { fileUsesView } from './file-uses.view.ts';
 
 const attachmentRow = rowOf(
   textsView.tables.attachment,
@@ -52,7 +55,7 @@ const REVISION_REJECTIONS = [
 export class AttachmentController {
   constructor(
     private readonly commands: Commands,
-    private readonly files: EvidenceFiles,
+    private readonly downloads: EvidenceDownloads,
     private readonly secrets: Secrets,
     private readonly views: Views,
   ) {}
@@ -71,7 +74,8 @@ export class AttachmentController {
 
   @Delete(':attachment')
   @ForLinkedPersons()
-  @Describes('Remove a file from your proposal', 'This increases `textRevision`. Earlier revisions keep the file.')
+  @Describes('Remove a file from your proposal', 'This increases `textRevision`. Only its uploaders and auditors can then open the file, also with `asOf`, ' +
+ 'unless something else cites it or a vote was called on a text that had it.')
   @Rejects(...REVISION_REJECTIONS)
   remove(@Command(RemoveAttachment) command: RemoveAttachment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -86,17 +90,20 @@ export class AttachmentController {
     if (!maySeeAttachments(viewer)) throw communityRejections.MembersOnly();
     const { position, tables } = await this.views.read(textsView, at);
     if (!tables.present.get(proposal)) notFound('proposal', proposal);
-    return answer(position, { rows: listAttachments(tables, this.readerOf(viewer), proposal) });
+    const { tables: uses } = await this.views.read(fileUsesView, PRESENT);
+    const files = listAttachments(tables, this.readerOf(viewer), proposal);
+    return answer(position, { rows: files.filter(({ hash }) => !isFileGone(uses, viewer, hash)) });
   }
 
   @Get(':attachment')
   @ForLinkedPersons()
   @Describes(
     'Download a file attached to a proposal',
-    'Members only. The file keeps the name it was attached under, and may belong to an earlier revision.',
+    'Members only. The file keeps the name it was attached under, and may belong to an earlier revision. ' +
+ 'Except for its uploaders and auditors, photos and films come without their GPS position.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
-  @Rejects('EvidenceStoreUnavailable')
+  @Rejects('EvidenceIsRemoved', 'EvidenceIsDeleted', 'PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async download(
@@ -109,9 +116,7 @@ export class AttachmentController {
     const { position, tables } = await this.views.read(textsView, at);
     const file = findAttachment(tables, this.readerOf(viewer), proposal, id) ?? notFound('attachment', id);
     void reply.header('biolithic-position', String(position));
-    // A film was attached for all members to watch.
-    const isOriginal = viewer.roles.includes('auditor') || file.mediaType.startsWith('video/');
-    return this.files.download({ ...file, key: file.hash }, isOriginal, file.name ?? undefined);
+    return this.downloads.download({ ...file, key: file.hash }, viewer, { name: file.name ?? undefined });
   }
 
   private readerOf(viewer: Viewer) {
