@@ -39,6 +39,8 @@ export function addEraseCommand(program: Command): void {
       // The service will destroy the key too, but only a moment later, so destroy it now.
       operator.secrets.destroy(person);
       printLine(`${person} is erased.`);
-      printNote('Older full backups hold the key and the files until they are deleted. The nightly ones go by themselves.');
+      printNote(
+        'Older full backups hold the key and the files until they are deleted. The nightly ones go by themselves.',
+      );
     });
 }

@@ -22,7 +22,12 @@ export { delegationRegistry } from './delegation/index.ts';
 export { summariseDelegatedVotes } from './delegation/loads.ts';
 export { amendmentsAwaiting, type AmendmentTables, type AwaitedAmendment } from './deliberation/amendments.queries.ts';
 export { amendmentsView } from './deliberation/amendments.view.ts';
-export { currentAttachmentIds, findAttachment, listAttachments, maySeeAttachments } from './deliberation/attachments.queries.ts';
+export {
+  currentAttachmentIds,
+  findAttachment,
+  listAttachments,
+  maySeeAttachments,
+} from './deliberation/attachments.queries.ts';
 export {
   COMMENTS_PER_PAGE,
   listAppealsForSteward,

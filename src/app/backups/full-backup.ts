@@ -26,14 +26,7 @@ import {
 } from '#runtime';
 import type { Config } from '../config.ts';
 import { lacksOnlyLaterKeys } from '../early-keys.ts';
-import {
-  backupNameOf,
-  copyDurably,
-  hashFile,
-  listBackups,
-  STORES,
-  writeManifest,
-} from './backup-files.ts';
+import { backupNameOf, copyDurably, hashFile, listBackups, STORES, writeManifest } from './backup-files.ts';
 import { addRevocations, readRevocations } from './revocations-file.ts';
 
 const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;

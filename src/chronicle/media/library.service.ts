@@ -71,7 +71,8 @@ export class MediaLibrary {
     const { tables } = await this.views.read(mediaView);
     const cleaning = await this.findCleaning(tables, medium).catch(throwStoreUnavailable);
     if (cleaning === 'impossible') throw mediaRejections.NoSuchMedium();
-    const opened = cleaning === 'needless' ? this.files.read(medium, range) : this.earlyFilms.open(medium, cleaning, range);
+    const opened =
+      cleaning === 'needless' ? this.files.read(medium, range) : this.earlyFilms.open(medium, cleaning, range);
     return opened.catch(throwStoreUnavailable);
   }
 

@@ -28,7 +28,7 @@ export function parseBoxHeader(bytes: Buffer, room: number) {
 /** Stops at the first thing that is no box. @throws FilmNotCleanable */
 export function parseBoxes(bytes: Buffer = Buffer.alloc(0)): Box[] {
   const boxes: Box[] = [];
-  for (let rest = bytes; boxes.length < MAX_BOXES; ) {
+  for (let rest = bytes; boxes.length < MAX_BOXES;) {
     const box = parseBoxHeader(rest, rest.length);
     if (!box) return boxes;
     boxes.push({ name: box.name, whole: rest.subarray(0, box.size), content: rest.subarray(box.header, box.size) });

@@ -55,7 +55,7 @@ interface TopBox {
 /** Stops at the first thing that is no box, such as the trailer that some cameras add. */
 async function listTopBoxes(source: FilmSource): Promise<TopBox[]> {
   const boxes: TopBox[] = [];
-  for (let start = 0; boxes.length < MAX_BOXES; ) {
+  for (let start = 0; boxes.length < MAX_BOXES;) {
     const box = parseBoxHeader(await source.read(start, LONG_HEADER), source.size - start);
     if (!box) return boxes;
     boxes.push({ name: box.name, start, contentStart: start + box.header, end: start + box.size });

@@ -55,7 +55,7 @@ const toPadding = (start: number, end: number): FilmPart => ({
 export async function planWebm(source: FilmSource): Promise<FilmPlan> {
   const parts: FilmPart[] = [];
   let codecs: readonly string[] | undefined;
-  for (let start = 0, limit = source.size; start < limit; ) {
+  for (let start = 0, limit = source.size; start < limit;) {
     const element = parseHeader(await source.read(start, LONGEST_HEADER));
     if (!element) break;
     const { id, header, size } = element;

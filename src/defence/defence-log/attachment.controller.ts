@@ -74,8 +74,11 @@ export class AttachmentController {
 
   @Delete(':attachment')
   @ForLinkedPersons()
-  @Describes('Remove a file from your proposal', 'This increases `textRevision`. Only its uploaders and auditors can then open the file, also with `asOf`, ' +
- 'unless something else cites it or a vote was called on a text that had it.')
+  @Describes(
+    'Remove a file from your proposal',
+    'This increases `textRevision`. Only its uploaders and auditors can then open the file, also with `asOf`, ' +
+      'unless something else cites it or a vote was called on a text that had it.',
+  )
   @Rejects(...REVISION_REJECTIONS)
   remove(@Command(RemoveAttachment) command: RemoveAttachment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -100,7 +103,7 @@ export class AttachmentController {
   @Describes(
     'Download a file attached to a proposal',
     'Members only. The file keeps the name it was attached under, and may belong to an earlier revision. ' +
- 'Except for its uploaders and auditors, photos and films come without their GPS position.',
+      'Except for its uploaders and auditors, photos and films come without their GPS position.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('EvidenceIsRemoved', 'EvidenceIsDeleted', 'PictureNotCleanable', 'EvidenceStoreUnavailable')

@@ -61,7 +61,14 @@ export class EvidenceController {
       'uploaded the same file before, you get the original record.',
   )
   @Answers(FiledEvidence)
-  @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceIsDeleted', 'EvidenceStoreUnavailable')
+  @Rejects(
+    'MayNotFileEvidence',
+    'MediaTypeNotTaken',
+    'EvidenceEmpty',
+    'EvidenceIncomplete',
+    'EvidenceIsDeleted',
+    'EvidenceStoreUnavailable',
+  )
   async file(
     @FileContent() file: FileContent,
     @Acting() acting: Acting,

@@ -100,7 +100,9 @@ describe('over HTTP', () => {
     for (const again of [await file(bytes), await file(bytes, { token: town.oren.token, type: 'video/mp4' })])
       expect(again).toEqual(first);
     expect(filings(first.body.hash)).toMatchObject([
-{ position: first.body.position, data: { by: mira.id } }, { data: { by: town.oren.id } }]);
+      { position: first.body.position, data: { by: mira.id } },
+      { data: { by: town.oren.id } },
+    ]);
   });
 
   test('the same content sent by many people at once is stored once, and recorded once for each', async () => {

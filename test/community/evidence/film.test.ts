@@ -4,7 +4,19 @@ import { buffer } from 'node:stream/consumers';
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { cleanFilmInPlace, cleanFilmStream, FilmNotCleanable, findCleaningStart, planFilm } from '#community';
-import { box, bytesOf, codecs, DATA, element, filmAt, mp4, numbers, samplesAt, track, webm } from '../../support/film.ts';
+import {
+  box,
+  bytesOf,
+  codecs,
+  DATA,
+  element,
+  filmAt,
+  mp4,
+  numbers,
+  samplesAt,
+  track,
+  webm,
+} from '../../support/film.ts';
 import { POSITION } from '../../support/photo.ts';
 import { SEED } from '../../support/seed.ts';
 
@@ -46,7 +58,10 @@ const FILMS = {
   'in an iPhone’s keys': mp4(FRAME, bytesOf(picture, box('meta', box('ilst', POSITION)))),
   'in a track’s user data': mp4(FRAME, track('vide', frameTable, box('udta', POSITION))),
   'among a track’s tables': mp4(FRAME, track('vide', bytesOf(frameTable, box('gpsd', POSITION)))),
-  'among a codec’s settings': mp4(FRAME, track('vide', bytesOf(pictureCodec('av01', box('uuid', POSITION)), frameTable))),
+  'among a codec’s settings': mp4(
+    FRAME,
+    track('vide', bytesOf(pictureCodec('av01', box('uuid', POSITION)), frameTable)),
+  ),
   'in XMP': mp4(FRAME, picture, box('uuid', POSITION)),
   'in a QuickTime file that names no type': bytesOf(box('wide', 'four'), filmAt(POSITION, FRAME).subarray(12)),
   'in an action camera’s own track': mp4(
@@ -122,7 +137,11 @@ test('a camera’s uncompressed sound is kept whole, although its table gives ea
 
 test('a large film is planned from its index alone, and read no faster than it is sent', async () => {
   const size = 2 ** 32 - 1;
-  const start = bytesOf(box('ftyp', 'mp42'), box('moov', track('vide', samplesAt([1_000, size - 1_000]))), '\0\0\0\0mdat');
+  const start = bytesOf(
+    box('ftyp', 'mp42'),
+    box('moov', track('vide', samplesAt([1_000, size - 1_000]))),
+    '\0\0\0\0mdat',
+  );
   let read = 0;
   const plan = await planFilm({
     size,

@@ -6,13 +6,7 @@ import { journey } from '../../../../support/journey.ts';
 import type { Person } from '../../../../support/person.ts';
 import type { TestTown } from '../../../../support/town.ts';
 import { openTown } from '../../../../support/town-builders.ts';
-import {
-  addPicture,
-  EVERYTHING_PUBLIC,
-  newFilm,
-  newPicture,
-  upload,
-} from '../../../../chronicle/media/pictures.ts';
+import { addPicture, EVERYTHING_PUBLIC, newFilm, newPicture, upload } from '../../../../chronicle/media/pictures.ts';
 import { box } from '../../../../support/film.ts';
 import { POSITION } from '../../../../support/photo.ts';
 import { Browser, browserOf } from '../../../../support/plain-browser.ts';
