@@ -30,8 +30,8 @@ interface SealingResponse {
   readonly keys: readonly { readonly key: string }[];
 }
 
-/** Ballot requests are padded to a multiple of this length, so that their size does not reveal the choice. */
-const PADDING_BLOCK = 256;
+/** Ballot requests are padded beyond the longest ranking, so that their size does not reveal the choice. */
+const REQUEST_LENGTH = 8_192;
 
 const parseProposalId = (text: string): string => {
   if (!isUuid(text)) throw new InvalidArgumentError('It must be a ProposalId.');
@@ -59,6 +59,17 @@ function requireToken({ token }: TokenOptions): string {
 const fetchSealing = (service: ServiceClient, proposal: string, token: string): Promise<SealingResponse> =>
   service.requestOrThrow<SealingResponse>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
 
+async function sendBallot(service: ServiceClient, proposal: string, token: string, choice: string): Promise<void> {
+  const file = { type: 'application/json', content: JSON.stringify({ choice }).padEnd(REQUEST_LENGTH) };
+  const path = `/proposals/${proposal}/ballot`;
+  try {
+    await service.requestOrThrow({ method: 'PUT', path, token, key: crypto.randomUUID(), file });
+  } catch (error) {
+    // The key is new, so what has arrived is this ballot, on a try whose answer was lost.
+    if (!(error instanceof Failure && error.name === 'BallotAlreadyReceived')) throw error;
+  }
+}
+
 export function addBallotCommand(program: Command): void {
   const ballot = addTokenOptions(
     program
@@ -78,18 +89,7 @@ export function addBallotCommand(program: Command): void {
       if (sealing) await checkChoice(service, proposal, token, choice);
       const said = sealing ? await sealChoice(service, token, { vote, sealing, choice }) : choice;
       if (print) return printLine(said);
-      const text = JSON.stringify({ choice: said });
-      const file = {
-        type: 'application/json',
-        content: text.padEnd(Math.ceil(text.length / PADDING_BLOCK) * PADDING_BLOCK),
-      };
-      await service.requestOrThrow({
-        method: 'PUT',
-        path: `/proposals/${proposal}/ballot`,
-        token,
-        key: crypto.randomUUID(),
-        file,
-      });
+      await sendBallot(service, proposal, token, said);
       // Print the confirmation on stderr. If the voter types a ranking without quotes (a>b), the shell redirects stdout
       // to a file and only "a" is cast. The voter must still see that.
       printNote(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);

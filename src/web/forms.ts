@@ -16,6 +16,9 @@ type Next = string | ((done: Acknowledgement) => string);
 /** Derives a new command id for when the same form is submitted again with a different choice. */
 const nextCommandId = (commandId: string): string => derivedId(commandId, 'chosen again');
 
+const isKeyUsedUp = (error: unknown): boolean =>
+  error instanceof Rejection && ['IdempotencyKeyReused', 'BallotAlreadyReceived'].includes(error.name);
+
 /** Such a page shows nothing from before the command. Until it can, it says that the form was saved. */
 const withWaitFor = (path: string, { position }: Acknowledgement): string =>
   path.replace(/^[^#]*/, (address) => `${address}${address.includes('?') ? '&' : '?'}waitFor=${position}`);
@@ -69,7 +72,8 @@ export class Forms {
   /**
    * Runs a command that replaces the user's previous choice, such as a ballot. Resubmitting the form with another
    * choice needs no confirmation.
-   * Only a repeat of the latest choice is ignored as a double tap, so voting yes, no and then yes ends as yes.
+   * Only a repeat of the latest choice is ignored as a double tap, so voting yes, no and then yes ends as yes. A secret
+   * ballot is always cast anew, because nothing may tell whether it is a repeat.
    */
   async choose(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     let latest = acting.commandId;
@@ -77,8 +81,8 @@ export class Forms {
     try {
       return await this.carryOut(command, { ...acting, commandId: latest }, to);
     } catch (error) {
-      if (!(error instanceof Rejection && error.name === 'IdempotencyKeyReused')) throw error;
-      return this.carryOut(command, { ...acting, commandId: nextCommandId(latest) }, to);
+      if (!isKeyUsedUp(error)) throw error;
+      return this.choose(command, { ...acting, commandId: nextCommandId(latest) }, to);
     }
   }
 

@@ -23,6 +23,7 @@ import { ExamplePages } from './site/example/example.controller.ts';
 import { FeatureTasks } from './site/feature-tasks.ts';
 import { FramedPages } from './site/frame/framed-pages.ts';
 import { Core } from './site/frame/strata.ts';
+import { SiteHooks } from './site/hooks.ts';
 import { LocalTimeQueryHook } from './site/picked-moment.ts';
 import { LazyDocsPages } from './site/reference/docs-pages.ts';
 import { LinksController } from './site/reference/links.controller.ts';
@@ -47,12 +48,13 @@ const all = [communityPages, governancePages, custodyPages, defencePages, histor
   providers: [
     Core,
     Forms,
+    LocalTimeQueryHook,
     Lookups,
     Visits,
     { provide: ApiDocsPages, useClass: LazyDocsPages },
     { provide: BrowserPages, useClass: PlainPages },
     { provide: Overtaken, useClass: OvertakenInRecord },
-    { provide: PageHooks, useClass: LocalTimeQueryHook },
+    { provide: PageHooks, useClass: SiteHooks },
     { provide: Pages, useClass: FramedPages },
     { provide: TaskSource, useClass: FeatureTasks },
     { provide: TermsWriter, useClass: PageTermsWriter },

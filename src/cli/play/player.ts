@@ -216,6 +216,8 @@ export class Player {
     // Sealing is randomised, so a replayed ballot has a different body and is rejected as a reused idempotency key.
     // That is fine: the ballot cast the first time still counts.
     if (sealed && found === 'IdempotencyKeyReused') return undefined;
+    // So does a secret ballot, which is acknowledged only once.
+    if (found === 'BallotAlreadyReceived' && (expect ?? 200) === 200) return undefined;
     const fits = expect === undefined ? success : typeof expect === 'number' ? status === expect : found === expect;
     if (!fits) {
       const wanted = expect === undefined ? '' : `, not ${expect}`;

@@ -61,6 +61,8 @@ export interface EventDescription<Data> {
   readonly isBookkeeping?: boolean;
   /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
+  /** Whether it is a secret ballot. Its command is acknowledged only once, or resending would prove the choice. */
+  readonly isSecret?: (data: Data) => boolean;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
   /** Our notes and sources. Of those who may see the event, only members, auditors and its actor read these. */
@@ -136,6 +138,10 @@ export class EventCatalogue {
 
   routineOf({ type, data }: Event): string | undefined {
     return this.describe(type).routineOf?.(data as never);
+  }
+
+  isSecret({ type, data }: Event): boolean {
+    return this.describe(type).isSecret?.(data as never) ?? false;
   }
 
   audienceOf(event: Event): readonly Audience[] {

@@ -107,7 +107,7 @@ export class CommandExecutor {
 
   /**
    * Decides a command and appends its events. Resolves once they are durable, numbered and in effect. A resent command
-   * gets the same response.
+   * gets the same response, unless it is a secret ballot.
    * @throws Rejection from the decider or from `runtimeRejections`. A 503 has `details.retryAfter`, in seconds.
    */
   async execute(submission: Submission): Promise<Acknowledgement> {

@@ -193,14 +193,18 @@ export class DecisionLoop {
 
   /**
    * Looks the command up in the log by its id.
-   * @throws Rejection IdempotencyKeyReused if that id was used for a different command or body
+   * @throws Rejection BallotAlreadyReceived if that id was used for a secret ballot, whatever the body is now
+   * @throws Rejection IdempotencyKeyReused if it was used for a different command or body
    */
-  private findPriorOutcome({ commandId, metadata, isBody }: Execution): PriorOutcome {
+  private findPriorOutcome({ commandId, stream, metadata, isBody }: Execution): PriorOutcome {
     const past = priorOutcomeOf(this.log.findCommand(commandId));
-    if (past.inEffect) {
-      const { body, onBehalfOf } = past.events[0].metadata;
-      if (!isBody(body) || onBehalfOf !== metadata.onBehalfOf) throw runtimeRejections.IdempotencyKeyReused();
-    }
+    if (!past.inEffect) return past;
+    const [first] = past.events;
+    const event = this.catalogue.decode(first.type, first.data);
+    if (first.stream === stream && event && this.catalogue.isSecret(event))
+      throw runtimeRejections.BallotAlreadyReceived({ position: first.position });
+    const { body, onBehalfOf } = first.metadata;
+    if (!isBody(body) || onBehalfOf !== metadata.onBehalfOf) throw runtimeRejections.IdempotencyKeyReused();
     return past;
   }
 

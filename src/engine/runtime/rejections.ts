@@ -11,6 +11,11 @@ export const runtimeRejections = defineRejections({
     'this form or Idempotency-Key was already used to send something different',
     'Reload the form, or use a new key.',
   ],
+  BallotAlreadyReceived: [
+    409,
+    'a secret ballot that was sent with this form or Idempotency-Key has already arrived',
+    'That ballot is on record, and this one is not compared with it. To change it, reload the form or use a new key.',
+  ],
   NothingToDo: [
     409,
     'this would not change anything',

@@ -77,6 +77,7 @@ export class ClaimController {
     'HasVotedOnPaper',
     'ClaimIsSettled',
     'BallotFixed',
+    'BallotAlreadyReceived',
     'InvalidChoice',
   )
   cast(@Command(CastProvisionalBallot) command: CastProvisionalBallot, @Acting() acting: Acting) {

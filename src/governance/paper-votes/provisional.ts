@@ -14,7 +14,7 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
-import { isConcealed } from '../voting/secrecy.ts';
+import { isConcealed, isSecretChoice } from '../voting/secrecy.ts';
 import { ballotRejections, votingNotOpenRejection } from '../voting/rejections.ts';
 import { hasBallotIn, isBallotFixed, type Ballot } from '../voting/ballot.ts';
 import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
@@ -55,6 +55,7 @@ export const provisionalEvents = describeEvents<ProvisionalEvent>({
   ProvisionalBallotCast: {
     wire: 'governance.provisional-ballot-cast.v1',
     visibility: ({ voter, choice }) => [isConcealed(choice) ? { role: 'steward' } : 'community', { person: voter }],
+    isSecret: ({ choice }) => isSecretChoice(choice),
     touches: ({ proposal, first }) => (first ? [firstClaimStream(proposal)] : []),
   },
 });

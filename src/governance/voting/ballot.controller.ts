@@ -58,7 +58,7 @@ export class BallotController {
     'Vote: cast or change your ballot',
     'For members on the vote’s roll, while the vote is open. Voting again replaces your earlier ballot. After ' +
       'the polls close, the service counts the ballots and certifies the result: read it with `GET ' +
-      '/proposals/{proposal}`.',
+      '/proposals/{proposal}`. If you resend a secret ballot, `BallotAlreadyReceived` tells you that it arrived.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -73,6 +73,7 @@ export class BallotController {
     'SameChoice',
     'BallotCastTooOften',
     'BallotFixed',
+    'BallotAlreadyReceived',
   )
   async cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting) {
     try {

@@ -1,5 +1,6 @@
 // The events of a ballot. Each voter has one stream for each proposal.
 import { describeEvents, type Event, type Instant } from '#kernel';
+import { isSecretChoice } from './secrecy.ts';
 
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 
@@ -44,6 +45,7 @@ export const ballotEvents = describeEvents<BallotEvent>({
     wire: 'governance.ballot-cast.v2',
     visibility: 'community',
     routineOf: ({ voter }) => voter,
+    isSecret: ({ choice }) => isSecretChoice(choice),
     upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => withFirstRound(before) },
   },
   BallotWithdrawn: {

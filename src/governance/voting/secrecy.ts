@@ -21,8 +21,11 @@ export function maxChoiceLength(election: ChooseOne | undefined): number {
   );
 }
 
+/** Whether the service has encrypted a stored choice, which its voter sent in the clear. */
+export const isSecretChoice = (choice: string): boolean => choice.startsWith(PREFIX);
+
 /** Whether a stored choice is encrypted, as a secret or sealed ballot. */
-export const isConcealed = (choice: string): boolean => choice.startsWith(PREFIX) || choice.startsWith('sealed.');
+export const isConcealed = (choice: string): boolean => isSecretChoice(choice) || choice.startsWith('sealed.');
 
 const deriveVoteKey = (service: Uint8Array, vote: string): Uint8Array =>
   new Uint8Array(hkdfSync('sha256', service, '', `secret ballots ${vote}`, 32));

@@ -3,6 +3,7 @@
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLog, type LogNews } from './feed.ts';
+import { padTicks } from './pad-ticks.ts';
 import { showStaleness } from './staleness.ts';
 import { findLiveParts, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
@@ -84,6 +85,9 @@ document.addEventListener('input', ({ target }) => {
 
 // Offer no reload while a form is on its way, because it would cancel that form.
 document.addEventListener('submit', () => (isWriting = true));
+
+// This is here because a ballot can arrive with an update, on a page that had none.
+document.addEventListener('formdata', padTicks);
 
 // Focus the error summary, so that screen readers announce it and the user can start correcting from there.
 document.getElementById('mend')?.focus();

@@ -1,5 +1,5 @@
 // Converts a ballot's form fields into the choice that is stored. This runs in the browser for ballots sealed there,
-// and on the server for all others.
+// and on the server for all others. The fields are padded with spaces, and a blank one is no choice.
 
 export interface BallotFields {
   /** The answer in a yes/no vote. */
@@ -13,10 +13,12 @@ export interface BallotFields {
 
 const ABSTAIN = 'abstain';
 
+export const isBlank = (value: string): boolean => value.trim() === '';
+
 function encodeRanking(places: Readonly<Record<string, string>>): string {
   const groups = new Map<number, string[]>();
   for (const [option, place] of Object.entries(places))
-    if (place !== '') groups.set(Number(place), [...(groups.get(Number(place)) ?? []), option]);
+    if (!isBlank(place)) groups.set(Number(place), [...(groups.get(Number(place)) ?? []), option]);
   return (
     [...groups]
       .sort(([a], [b]) => a - b)
@@ -26,8 +28,8 @@ function encodeRanking(places: Readonly<Record<string, string>>): string {
 }
 
 /** Encodes the ballot form's fields as a choice. Returns '' if nothing was chosen. */
-export function encodeChoice({ choice, method, approved = [], rank = {} }: BallotFields): string {
-  if (choice !== undefined && choice !== '') return choice;
-  if (method === 'approval') return approved.join(',') || 'none';
+export function encodeChoice({ choice = '', method, approved = [], rank = {} }: BallotFields): string {
+  if (!isBlank(choice)) return choice.trim();
+  if (method === 'approval') return approved.filter((option) => !isBlank(option)).join(',') || 'none';
   return method === 'ranked' ? encodeRanking(rank) : '';
 }

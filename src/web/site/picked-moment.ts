@@ -2,11 +2,11 @@
 // converts the first into the second when a browser opens a URL that only the API serves.
 import { Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyRequest, preHandlerHookHandler } from 'fastify';
-import { asksForPage, type PageHooks } from '#http';
+import { asksForPage } from '#http';
 import { Visits } from '#web/visits.ts';
 
 @Injectable()
-export class LocalTimeQueryHook implements PageHooks {
+export class LocalTimeQueryHook {
   constructor(private readonly visits: Visits) {}
 
   install(server: FastifyInstance): void {

@@ -11,6 +11,7 @@ const SEND_IT_AGAIN = 'Send the same form again in a moment. It will not be done
 const ON_PAGES: Readonly<Record<string, string>> = {
   IdempotencyKeyReused:
     'You have already sent this form with different details. If you mean to make a second entry, send it again. The first one stays as it is.',
+  BallotAlreadyReceived: 'Your ballot has already arrived. To change it, reload the page and vote again.',
   IdempotencyKeyRequired: 'Part of this form did not arrive. Reload the page and try again.',
   InvalidIdempotencyKey: 'This form arrived damaged. Reload the page and try again.',
   LogUnavailable: `The service cannot save anything right now. ${SEND_IT_AGAIN} If it keeps happening, tell whoever runs the service.`,

@@ -39,7 +39,7 @@ export function describeNamesPage(visit: Visit, { users, active }: SharedPhone, 
     <div class="slim">
       {visit.query['voted'] !== undefined && !active && (
         <p class="meanwhile voted" role="status">
-          <b>{words.voted}</b>
+          <b>{visit.query['voted'] === 'before' ? words.votedBefore : words.voted}</b>
         </p>
       )}
       <Headline detail={why}>

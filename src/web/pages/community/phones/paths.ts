@@ -4,4 +4,5 @@ import { returnToQuery } from '../people/account.ts';
 export const namesPath = (to: string | undefined): string => `/phone${returnToQuery(to)}`;
 
 /** A ballot locks a shared phone, which then shows the names for the next voter. */
-export const nextVoterPath = (ballotPage: string): string => `${namesPath(ballotPage)}&voted`;
+export const nextVoterPath = (ballotPage: string, { wasCastBefore = false } = {}): string =>
+  `${namesPath(ballotPage)}&voted${wasCastBefore ? '=before' : ''}`;

@@ -16,6 +16,7 @@ export const phone = {
   shared: 'Shared phone',
   names: {
     voted: 'Your ballot is cast. Pass the phone on.',
+    votedBefore: 'Your ballot is cast as you first sent it. Pass the phone on, or choose your name to change it.',
     owner: 'Owner',
     active: 'Using it now',
     unconfirmed: message<{ number: string }>('Waiting, with the number {number}'),

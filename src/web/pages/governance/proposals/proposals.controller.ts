@@ -59,6 +59,7 @@ import { renderEarlyCloseOffer } from '../sessions/early-close.page.tsx';
 import { isCalledToDecide, renderEmergencyOffer, suitsEmergency } from '../sessions/emergency-offer.page.tsx';
 import { renderWaysToDecide } from '../sessions/on-proposal.page.tsx';
 import { toCastBallot, FilledBallot } from '../voting/ballot.form.ts';
+import { castFromForm } from '../voting/casting.ts';
 import { listWaitingVotes } from '../voting/next-vote.tsx';
 import { renderAttachments } from '../deliberation/attachments.tsx';
 import { renderCorrectionLink, renderTakeBackOffer } from '../deliberation/taking-back.tsx';
@@ -80,7 +81,6 @@ import { explainProposalStatus, isStillAhead, proposalStageOf, proposalTabOf, de
 import { listDoneStep, listPastSteps, listUpcomingSteps } from './timeline.ts';
 import { composeVoteMessage, SHARE_SCRIPTS, ShareSection } from './share.tsx';
 import { TurnoutPage } from './turnout.page.tsx';
-import { nextVoterPath } from '#web/pages/community/phones/paths.ts';
 import { renderCouncilParts } from './council.tsx';
 import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
 import { ProposalConflicts } from './conflicts.tsx';
@@ -272,8 +272,7 @@ export class ProposalPages {
     // Several votes may be open, and the next person on a shared phone must get this one.
     const sameBallot = meeting ? `${meeting}?vote=${filled.proposal}` : at;
     const next = meeting ? meeting + (filled.hall ? `?voted=${filled.proposal}` : '') : `${at}/receipt`;
-    const to = acting.phone ? nextVoterPath(sameBallot) : next;
-    return this.forms.choose(toCastBallot(filled), acting, to);
+    return castFromForm(this.forms, toCastBallot(filled), acting, { next, sameBallot });
   }
 
   @Form(':proposal/comments', 'proposal')

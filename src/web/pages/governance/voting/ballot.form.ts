@@ -1,8 +1,16 @@
 // The fields that the ballot form submits, and their conversion to a CastBallot command.
+import { Transform } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsIn, IsObject, IsUUID, Matches, MaxLength, ValidateIf } from 'class-validator';
 import { CastBallot } from '#governance/voting/ballot.commands.ts';
 import { Optional } from '#validation';
-import { encodeChoice } from '#web/kit/choice.ts';
+import { encodeChoice, isBlank } from '#web/kit/choice.ts';
+
+/** Leaves out the options without a rank. Undefined if none has one. */
+function keepRanked({ value }: { readonly value: unknown }): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const ranked = Object.entries(value).filter(([, place]) => typeof place === 'string' && !isBlank(place));
+  return ranked.length === 0 ? undefined : Object.fromEntries(ranked);
+}
 
 export class FilledBallot {
   @IsUUID()
@@ -29,10 +37,11 @@ export class FilledBallot {
   @Optional()
   @IsArray()
   @ArrayMaxSize(100)
-  @Matches(/^[a-z0-9-]+$/, { each: true })
+  @Matches(/^(?:[a-z0-9-]+| +)$/, { each: true })
   readonly approved?: readonly string[];
 
   /** Required in a ranked vote: a ballot that ranks no option is incomplete. */
+  @Transform(keepRanked)
   @ValidateIf(({ method }: FilledBallot) => method === 'ranked')
   @IsObject()
   readonly rank?: Readonly<Record<string, string>>;

@@ -1,5 +1,6 @@
 // The ballot form. It fits one screen, preselects nothing and has one button. It asks for no confirmation, because
-// voters can change their ballot.
+// voters can change their ballot. Every choice has the same length, both as it is sent and as it is shown again, because
+// whoever watches the network sees lengths.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Swatch } from '#web/kit/roll.tsx';
@@ -21,6 +22,7 @@ import { isOwnBallotFixed } from './fixed-ballot.ts';
 import { isForCouncil } from '#community';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
+const CHOICE_WIDTH = Math.max(...CHOICES.map(({ length }) => length));
 /** The code of the "no change" option in a ranking. */
 const STATUS_QUO = 'status-quo';
 
@@ -38,7 +40,7 @@ function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen
         <label class="c">
           <Swatch part={choice} />
           <span>{decisions.choice[choice]}</span>
-          <input type="radio" name="choice" value={choice} required checked={choice === chosen} />
+          <input type="radio" name="choice" value={choice.padEnd(CHOICE_WIDTH)} required checked={choice === chosen?.trim()} />
         </label>
       ))}
     </>
@@ -67,7 +69,10 @@ function OptionLabel({ visit, title, measure }: { readonly visit: Visit } & Pick
   );
 }
 
-/** Voters tick as many options as they like. Ticking none is a valid answer. */
+/** The attribute `data-no` is as long as `checked`. */
+const tickAttribute = (isTicked: boolean) => (isTicked ? { checked: true } : { 'data-no': '' });
+
+/** Voters tick as many options as they like. Ticking none is a valid answer. A script pads for the unticked ones. */
 function ApprovalFields({ visit, election: { options, seats }, chosen }: ElectionProps) {
   const { approveHint, elections } = visit.words.decisions;
   const approved = chosen?.split(',') ?? [];
@@ -78,7 +83,7 @@ function ApprovalFields({ visit, election: { options, seats }, chosen }: Electio
       {options.map(({ option, ...text }) => (
         <label class="c plain">
           <OptionLabel visit={visit} {...text} />
-          <input type="checkbox" name="approved[]" value={option} checked={approved.includes(option)} />
+          <input type="checkbox" name="approved[]" value={option} {...tickAttribute(approved.includes(option))} />
         </label>
       ))}
     </>
@@ -93,6 +98,7 @@ function RankingFields({ visit, election: { options }, chosen }: ElectionProps) 
     ...options.map(({ option, ...text }) => [option, <OptionLabel visit={visit} {...text} />] as const),
     [STATUS_QUO, <span>{decisions.statusQuo}</span>] as const,
   ];
+  const padRank = (rank: string): string => rank.padEnd(String(all.length).length);
   return (
     <>
       <input type="hidden" name="method" value="ranked" />
@@ -103,9 +109,11 @@ function RankingFields({ visit, election: { options }, chosen }: ElectionProps) 
           <label class="c rank">
             {label}
             <select name={`rank.${option}`}>
-              <option value="">–</option>
+              <option value={padRank('')} selected={place === 0}>
+                –
+              </option>
               {all.map((_, i) => (
-                <option value={i + 1} selected={i + 1 === place}>
+                <option value={padRank(String(i + 1))} selected={i + 1 === place}>
                   {i + 1}
                 </option>
               ))}

@@ -15,6 +15,7 @@ import {
 } from '#http';
 import { Optional } from '#validation';
 import { FilledBallot } from '#web/pages/governance/voting/ballot.form.ts';
+import { castFromForm } from '#web/pages/governance/voting/casting.ts';
 import { encodeChoice } from '#web/kit/choice.ts';
 import { loadProposalSubject } from '#web/pages/governance/proposals/subjects.ts';
 import { Forms } from '#web/forms.ts';
@@ -28,7 +29,6 @@ import { ObjectionsPage } from './objections.page.tsx';
 import { requiresRollInspection, loadOpenRoll } from './open-roll.ts';
 import { ProvisionalPage } from './provisional.page.tsx';
 import { loadOwnProvisionalClaim } from './provisional.ts';
-import { nextVoterPath } from '#web/pages/community/phones/paths.ts';
 
 class FilledProvisionalBallot extends FilledBallot {
   @Optional()
@@ -74,13 +74,13 @@ export class RollPages {
   ): Promise<SeeOther> {
     const { proposal, grounds } = filled;
     const choice = encodeChoice(filled) || undefined;
-    // Keep the choice, so that a refused form shows the same options ticked or ranked.
-    if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
-    const command = await toValidatedCommand(CastProvisionalBallot, { proposal, choice, grounds });
-    return this.forms.carryOut(
-      command,
-      acting,
-      acting.phone ? nextVoterPath(`/proposals/${proposal}`) : `/proposals/${proposal}`,
-    );
+    const body = { proposal, choice, grounds };
+    const command = await toValidatedCommand(CastProvisionalBallot, body).catch((error: unknown) => {
+      // The form is shown again with the same ticks or ranks. Other pages would repeat this field, and its length.
+      if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
+      throw error;
+    });
+    const page = `/proposals/${proposal}`;
+    return castFromForm(this.forms, command, acting, { next: page, sameBallot: page });
   }
 }
