@@ -23,6 +23,7 @@ import { OutageWatch } from '../outage-watch.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
 import { Stores } from '../stores.ts';
 import { AppServer } from './app-server.ts';
+import { scheduleLeaversKeyEnds } from './leavers-keys.ts';
 import { Startup } from './startup.ts';
 import { finishUpgrades } from './upgrades.ts';
 
@@ -133,15 +134,18 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   private async startRunners(): Promise<void> {
     const restored = Promise.resolve(this.restoreRecorded);
     const others = [this.obligations, this.mail].map((runner) => restored.then(() => runner.start()));
-    await Promise.all([...others, this.alerts.start(), this.upgrade()]);
+    await Promise.all([...others, this.alerts.start(), this.upgrade(restored)]);
     await this.obligations.ready;
   }
 
-  /** If a view has failed or the log cannot be written, the next write finishes the upgrade. */
-  private upgrade(): Promise<void> {
-    return finishUpgrades(this.parts, () => this.readiness.closing).catch((error: unknown) => {
-      if (!this.readiness.closing)
-        this.parts.logger.error({ reason: errorMessageOf(error) }, 'the upgrade is unfinished');
+  /** If a view has failed or the log cannot be written, the next write or start finishes the upgrade. */
+  private async upgrade(restored: Promise<void>): Promise<void> {
+    const isClosing = () => this.readiness.closing;
+    await Promise.all([
+      finishUpgrades(this.parts, isClosing),
+      restored.then(() => scheduleLeaversKeyEnds(this.parts, isClosing)),
+    ]).catch((error: unknown) => {
+      if (!isClosing()) this.parts.logger.error({ reason: errorMessageOf(error) }, 'the upgrade is unfinished');
     });
   }
 }

@@ -29,6 +29,21 @@ export class RevokeAccessKey {
   readonly accessKey!: string;
 }
 
+export class TakeOverAccessKey {
+  @IsUUID()
+  readonly accessKey!: string;
+}
+
+/** Sent by the service when a key's holder is no longer a member. */
+export class ScheduleAccessKeyEnd {
+  readonly accessKey!: string;
+}
+
+/** Sent by the service when nobody has taken a key over in time. */
+export class EndAccessKey {
+  readonly accessKey!: string;
+}
+
 /** Sent by the service when a key is first used on a day. */
 export class NoteAccessKeyUse {
   @IsUUID()

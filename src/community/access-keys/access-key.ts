@@ -1,7 +1,9 @@
-// Screen links, read keys and devices' keys. A steward makes one, but it belongs to the community, and works until a steward revokes it.
+// Screen links, read keys and devices' keys. A steward makes one, and any steward can revoke it. Its maker knows the
+// secret, so a key that reads ends soon after her membership, unless another steward takes it over.
 import {
   accept,
   ACCESS_KEY_PREFIX,
+  after,
   computeSignedCode,
   decider,
   defineRejections,
@@ -13,11 +15,13 @@ import {
   type Act,
   type Day,
   type Event,
+  type Instant,
+  type Recorded,
 } from '#kernel';
 import { communityRejections } from '../directory/rejections.ts';
-import { holdsRole, type Membership } from '../directory/membership.ts';
+import { holdsRole, isMemberOrSuspended, type Membership } from '../directory/membership.ts';
 import { hashSecretCode } from '../people/invitation.ts';
-import type { CreateAccessKey, NoteAccessKeyUse, RevokeAccessKey } from './access-key.commands.ts';
+import type { CreateAccessKey, EndAccessKey, NoteAccessKeyUse, RevokeAccessKey, ScheduleAccessKeyEnd, TakeOverAccessKey } from './access-key.commands.ts';
 
 /** All keys share a stream, so that a secret alone finds its key. */
 export const ACCESS_KEYS_STREAM = 'access-keys';
@@ -38,19 +42,52 @@ export interface AccessKey {
   readonly site?: string;
 }
 
+/** A key that has not been revoked. */
+export interface HeldKey extends AccessKey {
+  /** The steward who made it, or who last took it over. */
+  readonly holder: string;
+  /** Set once its holder's membership has ended. */
+  readonly endsAt?: Instant;
+}
+
+type NamedKey = Pick<AccessKey, 'accessKey' | 'kind' | 'name'>;
+
 export type AccessKeyCreated = Event<'AccessKeyCreated', AccessKey>;
-export type AccessKeyRevoked = Event<'AccessKeyRevoked', Pick<AccessKey, 'accessKey' | 'kind' | 'name'>>;
+export type AccessKeyRevoked = Event<
+  'AccessKeyRevoked',
+  NamedKey & {
+    /** Set if no steward revoked it: its holder had left, and nobody took it over. */
+    readonly because?: 'holder-left';
+  }
+>;
+/** The steward who made a key, or last took it over, is no longer a member. The key ends unless it is taken over. */
+type AccessKeyEndScheduled = Event<
+  'AccessKeyEndScheduled',
+  NamedKey & {
+    /** Id of the former member. */
+    readonly holder: string;
+    /** When the key stops working. */
+    readonly endsAt: Instant;
+  }
+>;
+/** A steward has taken over a former member's key. It keeps its secret, and no longer ends. */
+type AccessKeyTakenOver = Event<'AccessKeyTakenOver', NamedKey>;
+export type HeldKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyEndScheduled | AccessKeyTakenOver;
 type AccessKeyUsed = Event<'AccessKeyUsed', { readonly accessKey: string; readonly day: Day }>;
-export type AccessKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyUsed;
+export type AccessKeyEvent = HeldKeyEvent | AccessKeyUsed;
 
 export const accessKeyEvents = describeEvents<AccessKeyEvent>({
   AccessKeyCreated: { wire: 'community.access-key-created.v1', visibility: 'community' },
   AccessKeyRevoked: { wire: 'community.access-key-revoked.v1', visibility: 'community' },
+  AccessKeyEndScheduled: { wire: 'community.access-key-end-scheduled.v1', visibility: 'community' },
+  AccessKeyTakenOver: { wire: 'community.access-key-taken-over.v1', visibility: 'community' },
   AccessKeyUsed: { wire: 'community.access-key-used.v1', isBookkeeping: true, visibility: 'community' },
 });
 
 /** They must fit on one page, where members can look them over. */
 const MAX_KEYS = 100;
+
+const TIME_TO_TAKE_OVER = { days: 30 };
 
 export const accessKeyRejections = defineRejections({
   TooManyAccessKeys: [
@@ -60,6 +97,11 @@ export const accessKeyRejections = defineRejections({
   ],
   OnlyReadKeysReadCustody: [422, 'a screen link cannot read who holds the stock', 'Create a read key for that.'],
   OnlyReadKeysReadDefence: [422, 'a screen link cannot list incidents and sabotage', 'Create a read key for that.'],
+  AccessKeyNotEnding: [
+    409,
+    'this screen link or key does not need to be taken over',
+    'Another steward may have done that already. Reload to see where things stand.',
+  ],
   NoSuchAccessKey: [
     404,
     'this screen link or read key does not exist, or has already been revoked',
@@ -95,14 +137,47 @@ export function toKeyCreatedEvent(
   return { type: 'AccessKeyCreated', data: { accessKey, ...key, secretHash: hashSecretCode(secretOf(accessKey)) } };
 }
 
-/** Its state is the keys that have not been revoked. */
-export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, readonly AccessKey[]>()({
+export const hasEnded = ({ endsAt }: HeldKey, now: Instant): boolean => endsAt !== undefined && endsAt <= now;
+
+/**
+ * The ids of former members' keys that have no end yet. A device's key never ends: it reads nothing, and a sensor must
+ * not fall silent because somebody left.
+ */
+export const listLeaversKeys = (keys: readonly HeldKey[], membershipOf: (person: string) => Membership): string[] =>
+  keys
+    .filter(({ kind, endsAt }) => kind !== 'device' && endsAt === undefined)
+    .filter(({ holder }) => !isMemberOrSuspended(membershipOf(holder)))
+    .map(({ accessKey }) => accessKey);
+
+function evolve(keys: readonly HeldKey[], { type, data, actor }: Recorded<HeldKeyEvent>): readonly HeldKey[] {
+  const change = (to: (key: HeldKey) => HeldKey) => keys.map((key) => (key.accessKey === data.accessKey ? to(key) : key));
+  switch (type) {
+    case 'AccessKeyCreated':
+      return [...keys, { ...data, holder: actor }];
+    case 'AccessKeyEndScheduled':
+      return change((key) => ({ ...key, endsAt: data.endsAt }));
+    case 'AccessKeyTakenOver':
+      return change(({ endsAt: _, ...key }) => ({ ...key, holder: actor }));
+    case 'AccessKeyRevoked':
+      return keys.filter(({ accessKey }) => accessKey !== data.accessKey);
+    default:
+      return ignoreUnknown(keys, type);
+  }
+}
+
+/** @throws Rejection NoSuchAccessKey */
+function requireKey(keys: readonly HeldKey[], accessKey: string): HeldKey {
+  const key = keys.find((one) => one.accessKey === accessKey);
+  if (!key) throw accessKeyRejections.NoSuchAccessKey();
+  return key;
+}
+
+const named = ({ accessKey, kind, name }: AccessKey): NamedKey => ({ accessKey, kind, name });
+
+export const accessKeysDecider = decider<HeldKeyEvent, readonly HeldKey[]>()({
   name: 'access-keys',
   initial: [],
-  evolve(keys, { type, data }) {
-    if (type === 'AccessKeyRevoked') return keys.filter(({ accessKey }) => accessKey !== data.accessKey);
-    return type === 'AccessKeyCreated' ? [...keys, data] : ignoreUnknown(keys, type);
-  },
+  evolve,
   decide: {
     CreateAccessKey({ kind, name, readsCustody, readsDefence }: CreateAccessKey, keys, context: KeyContext & Act) {
       if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
@@ -118,9 +193,28 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
       // The service repeats a revocation that a restore has lost.
       if (actor !== SYSTEM_ACTOR && !holdsRole(membership, 'steward'))
         return refuse(communityRejections.StewardRequired());
-      const key = keys.find((one) => one.accessKey === accessKey);
-      if (!key) return refuse(accessKeyRejections.NoSuchAccessKey());
-      return accept({ type: 'AccessKeyRevoked', data: { accessKey, kind: key.kind, name: key.name } });
+      return accept({ type: 'AccessKeyRevoked', data: named(requireKey(keys, accessKey)) });
+    },
+
+    TakeOverAccessKey({ accessKey }: TakeOverAccessKey, keys, { membership }: KeyContext & Act) {
+      if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      const key = requireKey(keys, accessKey);
+      if (key.endsAt === undefined) return refuse(accessKeyRejections.AccessKeyNotEnding());
+      return accept({ type: 'AccessKeyTakenOver', data: named(key) });
+    },
+
+    /** The time counts from now, so that stewards have all of it even for somebody who left under an earlier release. */
+    ScheduleAccessKeyEnd({ accessKey }: ScheduleAccessKeyEnd, keys, { now }: Act) {
+      const key = requireKey(keys, accessKey);
+      if (key.endsAt !== undefined) return accept();
+      const data = { ...named(key), holder: key.holder, endsAt: after(now, TIME_TO_TAKE_OVER) };
+      return accept({ type: 'AccessKeyEndScheduled', data });
+    },
+
+    EndAccessKey({ accessKey }: EndAccessKey, keys, { now }: Act) {
+      const key = requireKey(keys, accessKey);
+      if (!hasEnded(key, now)) return accept();
+      return accept({ type: 'AccessKeyRevoked', data: { ...named(key), because: 'holder-left' } });
     },
   },
 });

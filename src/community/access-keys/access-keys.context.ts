@@ -1,10 +1,14 @@
 // Loads what the decisions about access keys need.
-import { SIGN_IN_KEY, type Act } from '#kernel';
+import { SIGN_IN_KEY, type Act, type Event, type Fold } from '#kernel';
 import type { Load } from '#runtime';
+import { membership, memberStream } from '../directory/membership.ts';
 import { loadActorMembership } from '../people/people.context.ts';
-import { deriveAccessKeySecret, type KeyContext } from './access-key.ts';
+import { ACCESS_KEYS_STREAM, accessKeysDecider, deriveAccessKeySecret, listLeaversKeys, type KeyContext } from './access-key.ts';
 
 export const loadKeyContext = (load: Load, act: Act): KeyContext => ({
   membership: loadActorMembership(load, act),
   secretOf: (accessKey) => deriveAccessKeySecret(load.key(SIGN_IN_KEY), accessKey),
 });
+
+export const loadLeaversKeys = (load: <E extends Event, S>(fold: Fold<E, S>, stream: string) => S): string[] =>
+  listLeaversKeys(load(accessKeysDecider, ACCESS_KEYS_STREAM), (person) => load(membership, memberStream(person)));

@@ -1,4 +1,4 @@
-// Routes for creating, listing and revoking screen links and read keys.
+// Routes for creating, listing, taking over and revoking screen links and read keys.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import {
@@ -25,7 +25,7 @@ import {
 } from '#http';
 import { ACCESS_KEY_KINDS } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { CreateAccessKey, RevokeAccessKey } from './access-key.commands.ts';
+import { CreateAccessKey, RevokeAccessKey, TakeOverAccessKey } from './access-key.commands.ts';
 import { screenLinkPath, type AccessKeyCreated } from './access-key.ts';
 import { listAccessKeys, type ListedAccessKey } from './access-keys.queries.ts';
 import { CommunityKeys } from './access-keys.service.ts';
@@ -40,6 +40,8 @@ const ACCESS_KEY = objectOf<ListedAccessKey>({
   site: orNull(uuid(), 'For a device’s key: id of its place or facility.'),
   createdBy: uuid('Id of the steward who created it.'),
   createdAt: instant('When it was created.'),
+  takenOverBy: orNull(uuid(), 'Id of the steward who last took it over from a former member.'),
+  endsAt: orNull(instant(), 'When it stops working, unless a steward takes it over. Null while its holder is a member.'),
   lastUsedAt: orNull(
     instant(),
     'When it was last used, or null if never. After a restart or on another replica, it may be an earlier use on that day.',
@@ -77,7 +79,8 @@ export class AccessKeysController {
   @ForLinkedPersons()
   @Describes(
     'Create a screen link or a read key',
-    'For stewards. The secret appears only in this response, and works until a steward revokes it. A screen link ' +
+    'For stewards. The secret appears only in this response. It works until a steward revokes it, or until 30 days ' +
+      'after your membership ends, unless another steward takes it over. A screen link ' +
       'opens only the wall, which is the dashboard for a public screen. A read key reads whatever a visitor may, and ' +
       'the routes whose description says that they accept it.',
   )
@@ -102,6 +105,18 @@ export class AccessKeysController {
     const { position, tables } = await this.views.read(accessKeysView, at);
     const recentUses = at.asOf === undefined ? this.keys.recentUses : undefined;
     return timeDependentAnswer(position, listAccessKeys(tables, recentUses));
+  }
+
+  @Post(':accessKey/takeover')
+  @ForLinkedPersons()
+  @Describes(
+    'Take over a former member’s screen link or read key',
+    'For stewards, while it has an `endsAt`. It then lasts as if you had made it. Its secret stays the same, so revoke ' +
+      'it instead if the former member must not use it.',
+  )
+  @Rejects('StewardRequired', 'NoSuchAccessKey', 'AccessKeyNotEnding')
+  takeOver(@Command(TakeOverAccessKey) command: TakeOverAccessKey, @Acting() acting: Acting): Promise<Acknowledgement> {
+    return this.commands.run(command, acting);
   }
 
   @Delete(':accessKey')

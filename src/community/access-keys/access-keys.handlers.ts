@@ -1,7 +1,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { CreateAccessKey, NoteAccessKeyUse, RevokeAccessKey } from './access-key.commands.ts';
+import { CreateAccessKey, EndAccessKey, NoteAccessKeyUse, RevokeAccessKey, ScheduleAccessKeyEnd, TakeOverAccessKey } from './access-key.commands.ts';
 import { ACCESS_KEYS_STREAM, accessKeysDecider, accessKeyUseDecider, accessKeyUseStream } from './access-key.ts';
 import { loadKeyContext } from './access-keys.context.ts';
 
@@ -16,4 +16,9 @@ export class CreateAccessKeyHandler extends DeciderHandler(accessKeysDecider, Cr
 @CommandHandler(RevokeAccessKey)
 export class RevokeAccessKeyHandler extends DeciderHandler(accessKeysDecider, RevokeAccessKey, streams) {}
 
-export const serviceCommands = [handles(accessKeyUseDecider, [NoteAccessKeyUse], { stream: accessKeyUseStream })];
+@CommandHandler(TakeOverAccessKey)
+export class TakeOverAccessKeyHandler extends DeciderHandler(accessKeysDecider, TakeOverAccessKey, streams) {}
+
+export const serviceCommands = [
+  handles(accessKeysDecider, [ScheduleAccessKeyEnd, EndAccessKey], streams),
+handles(accessKeyUseDecider, [NoteAccessKeyUse], { stream: accessKeyUseStream })];

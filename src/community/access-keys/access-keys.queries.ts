@@ -15,9 +15,9 @@ export const listAccessKeys = (
 ): ListedAccessKey[] =>
   Array.from(
     tables.credential.scan(),
-    ({ key: accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt: logged }) => {
+    ({ key: accessKey, since: _, lastUsedAt: logged, ...row }) => {
       const seen = recentUses?.get(accessKey);
       const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
-      return { accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt };
+      return { accessKey, ...row, lastUsedAt };
     },
   );

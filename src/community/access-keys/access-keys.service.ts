@@ -7,7 +7,7 @@ import { dayOf, instantOf, patience, Rejection, SIGN_IN_KEY, SYSTEM_ACTOR, type 
 import { CommandExecutor } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { hashSecretCode } from '../people/invitation.ts';
-import { ACCESS_KEYS_STREAM, accessKeysDecider, deriveAccessKeySecret } from './access-key.ts';
+import { ACCESS_KEYS_STREAM, accessKeysDecider, deriveAccessKeySecret, hasEnded } from './access-key.ts';
 
 /** How long the day's first request waits for its use to be written, in ms. */
 const NOTE_TIMEOUT_MS = 1_000;
@@ -34,7 +34,9 @@ export class CommunityKeys implements AccessKeys {
   find(secret: string): KnownAccessKey | undefined {
     const hash = hashSecretCode(secret);
     const keys = this.executor.folds.load(accessKeysDecider, ACCESS_KEYS_STREAM).state;
-    return keys.find(({ secretHash }) => secretHash === hash);
+    const key = keys.find(({ secretHash }) => secretHash === hash);
+    // Its end is recorded later if deadlines are on hold.
+    return key && !hasEnded(key, instantOf(this.clock.now())) ? key : undefined;
   }
 
   /** Writes at most one event a day for a key, however many replicas see it. */

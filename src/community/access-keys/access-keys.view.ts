@@ -5,7 +5,7 @@ import type { AccessKeyEvent } from './access-key.ts';
 
 export const accessKeysView = view<AccessKeyEvent>()({
   name: 'access-keys',
-  version: 3,
+  version: 4,
   tables: {
     /** `lastUsedAt` is the first use on the last day on which the key was used. */
     credential: temporal({
@@ -16,6 +16,8 @@ export const accessKeysView = view<AccessKeyEvent>()({
       site: 'text?',
       createdBy: 'text',
       createdAt: 'instant',
+      takenOverBy: 'text?',
+      endsAt: 'instant?',
       lastUsedAt: 'instant?',
     }),
   },
@@ -32,8 +34,13 @@ export const accessKeysView = view<AccessKeyEvent>()({
         site,
         createdBy: actor,
         createdAt: instantOf(time),
+        takenOverBy: null,
+        endsAt: null,
         lastUsedAt: null,
       }),
+    AccessKeyEndScheduled: ({ data: { accessKey, endsAt } }, rows) => rows.credential.change(accessKey, { endsAt }),
+    AccessKeyTakenOver: ({ data, actor }, rows) =>
+      rows.credential.change(data.accessKey, { takenOverBy: actor, endsAt: null }),
     AccessKeyRevoked: ({ data }, rows) => rows.credential.close(data.accessKey),
     AccessKeyUsed({ data: { accessKey }, time }, rows) {
       // A last use can reach the log just after the revocation.

@@ -4,9 +4,8 @@ import {
   communityRejections,
   holdsRole,
   toKeyCreatedEvent,
-  type AccessKey,
-  type AccessKeyCreated,
-  type AccessKeyRevoked,
+  type HeldKey,
+  type HeldKeyEvent,
   type KeyContext,
 } from '#community';
 import { accept, after, decider, defined, refuse, type Act, type Duration, type Instant } from '#kernel';
@@ -27,7 +26,7 @@ const DOUBT_AFTER_FALSE_ALARM = { hours: 24 };
 export const deviceStream = (accessKey: string): string => `device-alarms-${accessKey}`;
 
 /** This writes to the stream of all keys. It is here because `community` knows no places. */
-export const deviceKeyDecider = decider<AccessKeyCreated | AccessKeyRevoked, readonly AccessKey[]>()({
+export const deviceKeyDecider = decider<HeldKeyEvent, readonly HeldKey[]>()({
   name: 'device-keys',
   initial: accessKeysDecider.initial,
   evolve: accessKeysDecider.evolve,

@@ -1,5 +1,5 @@
 // Loads what a former member still holds, from the views as they stood when the membership ended.
-import { communityView, membership, memberStream } from '#community';
+import { communityView, loadLeaversKeys, membership, memberStream } from '#community';
 import { callsView, isOutstanding } from '#defence/calls-for-help';
 import { incidentsView } from '#defence/incidents';
 import { responderKey, responseView } from '#defence/response';
@@ -17,7 +17,9 @@ async function loadDuties({ person, endedAt }: ListDuties, load: Load, { now }: 
   const open = await load.closedSet(incidentsView, endedAt, ({ incident }) =>
     Array.from(incident.scan({ state: 'open' }), ({ key }) => key),
   );
+  const accessKeys = loadLeaversKeys(load);
   return {
+    ...(accessKeys.length > 0 && { accessKeys }),
     pledges: await load.closedSet(callsView, endedAt, ({ call, pledge }) =>
       [...call.scan()]
         .filter(({ endedAt: closedAt, until }) => closedAt === null && now < until)

@@ -1,5 +1,5 @@
-// Processes that list a former member's pledges, tasks and seats, and then release each.
-import type { MembershipEvent } from '#community';
+// Processes that list a former member's pledges, tasks, seats and keys, and then release each.
+import type { HeldKeyEvent, MembershipEvent } from '#community';
 import { seatKey, type CaseEvent } from '#custody';
 import type { CallEvent } from '#defence/calls-for-help';
 import { responderKey, type ResponseEvent } from '#defence/response';
@@ -22,7 +22,7 @@ export const listDutiesProcess = process<UndertakingsEvent | DutiesEvent, ListDu
 });
 
 interface Release {
-  readonly command: 'ReleasePledge' | 'ReleaseResponder' | 'ReplaceCaseJudge' | 'ReplaceAppealJudges';
+  readonly command: 'ReleasePledge' | 'ReleaseResponder' | 'ReplaceCaseJudge' | 'ReplaceAppealJudges' | 'ScheduleAccessKeyEnd';
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -31,17 +31,18 @@ const release = (key: string, command: Release['command'], fields: Release['fiel
   data: { command, fields },
 });
 
-type Released = CallEvent | ResponseEvent | CaseEvent | MembershipEvent | UndertakingEvent;
+type Released = CallEvent | ResponseEvent | CaseEvent | HeldKeyEvent | MembershipEvent | UndertakingEvent;
 
 export const releaseDutiesProcess = process<DutiesEvent | Released, Release>()({
   name: 'duties-releasing',
   version: 1,
   opens: {
-    DutiesListed: ({ data: { person, pledges, incidents, cases, appeals } }) => [
+    DutiesListed: ({ data: { person, pledges, incidents, cases, appeals, accessKeys = [] } }) => [
       ...pledges.map((one) => release(one.pledge, 'ReleasePledge', one)),
       ...incidents.map((incident) => release(responderKey(incident, person), 'ReleaseResponder', { incident, person })),
       ...cases.map((id) => release(seatKey(id, person), 'ReplaceCaseJudge', { case: id, person })),
       ...appeals.map((appellant) => release(appealKey(appellant), 'ReplaceAppealJudges', { person: appellant })),
+      ...accessKeys.map((accessKey) => release(accessKey, 'ScheduleAccessKeyEnd', { accessKey })),
     ],
   },
   discharges: {
@@ -50,6 +51,8 @@ export const releaseDutiesProcess = process<DutiesEvent | Released, Release>()({
     ResponderTurnedBack: ({ data }) => responderKey(data.incident, data.by),
     CaseJudgeReplaced: ({ data }) => seatKey(data.case, data.before),
     JudgesDrawn: ({ data }) => appealKey(data.person),
+    AccessKeyEndScheduled: ({ data }) => data.accessKey,
+    AccessKeyRevoked: ({ data }) => data.accessKey,
     UndertakingSettled: undertakingKeyOf,
   },
   run: ({ data: { command, fields } }) => commandToRun(command, fields),

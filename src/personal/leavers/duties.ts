@@ -22,6 +22,8 @@ export interface Duties {
   readonly cases: readonly string[];
   /** The members whose appeals wait for their opinion. */
   readonly appeals: readonly string[];
+  /** The screen links and read keys that former members hold, if there are any. */
+  readonly accessKeys?: readonly string[];
 }
 
 export type DutiesEvent = Event<'DutiesListed', Duties & { readonly person: string; readonly endedAt: number }>;

@@ -7,6 +7,7 @@ import type { TaskSource } from '#personal/my-page/task-source.service.ts';
 import { reportTasks } from '#web/pages/chronicle/documentaries/tasks.ts';
 import { neighboursTasks } from '#web/pages/chronicle/neighbours/tasks.ts';
 import { withdrawnPictureTasks } from '#web/pages/chronicle/stories/tasks.ts';
+import { endingKeyTasks } from '#web/pages/community/access-keys/tasks.ts';
 import { peopleTasks } from '#web/pages/community/people/tasks.ts';
 import { wrongPinTasks } from '#web/pages/community/phones/tasks.ts';
 import { registerTasks } from '#web/pages/community/register/tasks.ts';
@@ -45,6 +46,7 @@ const READERS: readonly ReadTasks[] = [
   settlementTasks,
   peopleTasks,
   wrongPinTasks,
+  endingKeyTasks,
   registerTasks,
   disputeTasks,
   caseTasks,

@@ -20,7 +20,7 @@ export type KnownAccessKey = CallersKey & Readonly<Partial<Record<KeyRight, true
 
 /** The community's access keys. */
 export abstract class AccessKeys {
-  /** The key with this secret, unless it has been revoked. */
+  /** The key with this secret, unless it has been revoked or has ended. */
   abstract find(secret: string): KnownAccessKey | undefined;
   /** Never fails, because a read must work while the log cannot be written. */
   abstract noteUse(accessKey: string): Promise<void>;

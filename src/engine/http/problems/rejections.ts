@@ -77,7 +77,7 @@ export const edgeRejections = defineRejections({
   ],
   InvalidAccessKey: [
     401,
-    'this key or screen link has been revoked, or was not copied correctly',
+    'this key or screen link has been revoked, has ended, or was not copied correctly',
     'Ask a steward for a new one.',
   ],
   AccessKeyNotAllowed: [

@@ -18,13 +18,13 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { shareableOriginOf } from '../people/shareable-origin.ts';
-import { CreateAccessKey, RevokeAccessKey } from '#community/access-keys/access-key.commands.ts';
+import { CreateAccessKey, RevokeAccessKey, TakeOverAccessKey } from '#community/access-keys/access-key.commands.ts';
 import { accessKeyRejections, READING_KINDS, type AccessKeyCreated } from '#community/access-keys/access-key.ts';
 import { listAccessKeys, type ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
 import { CommunityKeys } from '#community/access-keys/access-keys.service.ts';
 import { accessKeysView } from '#community/access-keys/access-keys.view.ts';
 import { ElsewherePage } from './elsewhere.page.tsx';
-import { listPathOf, NewKeyPage, RevocationPage, SecretPage } from './key.page.tsx';
+import { listPathOf, NewKeyPage, RevocationPage, SecretPage, TakeoverPage } from './key.page.tsx';
 
 const PATH = '/access-keys';
 
@@ -86,12 +86,27 @@ export class AccessKeyPages {
     });
   }
 
+  @Page(':accessKey/takeover')
+  async takeover(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const redirect = redirectFromForm(visit);
+    if (redirect) return redirect;
+    const shown = await this.requireKey(visit);
+    if (shown.endsAt === null && !visit.refused) return new SeeOther(listPathOf(shown));
+    const title = visit.words.accessKeys.takeover.submit;
+    return this.pages.show(visit, { title, main: TakeoverPage({ visit, shown }) });
+  }
+
+  @Form(':accessKey/takeover', 'takeover')
+  @ForLinkedPersons()
+  takeOver(@Command(TakeOverAccessKey) command: TakeOverAccessKey, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `${PATH}#keys`);
+  }
+
   @Page(':accessKey/revocation')
   async revocation(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const redirect = redirectFromForm(visit);
     if (redirect) return redirect;
-    const shown = (await this.list(visit)).find(({ accessKey }) => accessKey === visit.params['accessKey']);
-    if (!shown) throw accessKeyRejections.NoSuchAccessKey();
+    const shown = await this.requireKey(visit);
     return this.pages.show(visit, { title: visit.words.accessKeys.revoke, main: RevocationPage({ visit, shown }) });
   }
 
@@ -104,6 +119,13 @@ export class AccessKeyPages {
   ): Promise<SeeOther> {
     const key = (await this.list(visit)).find(({ accessKey }) => accessKey === command.accessKey);
     return this.forms.carryOut(command, acting, key ? listPathOf(key) : `${PATH}#keys`);
+  }
+
+  /** @throws Rejection NoSuchAccessKey */
+  private async requireKey(visit: Visit): Promise<ListedAccessKey> {
+    const key = (await this.list(visit)).find(({ accessKey }) => accessKey === visit.params['accessKey']);
+    if (!key) throw accessKeyRejections.NoSuchAccessKey();
+    return key;
   }
 
   private async list(visit: Visit): Promise<ListedAccessKey[]> {

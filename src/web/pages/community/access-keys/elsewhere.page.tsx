@@ -32,13 +32,15 @@ function describeLastUse(visit: Visit, at: Instant | null): string {
 
 export const describeKey = (
   visit: Visit,
-  { kind, readsCustody, readsDefence, createdBy, createdAt, lastUsedAt }: ListedAccessKey,
+  { kind, readsCustody, readsDefence, createdBy, createdAt, takenOverBy, endsAt, lastUsedAt }: ListedAccessKey,
 ): string =>
   [
     visit.words.accessKeys[kind].createdBy({ name: visit.name(createdBy), day: visit.say.day(createdAt) }),
     ...(readsCustody ? [visit.words.accessKeys.read.readsCustody] : []),
     ...(readsDefence ? [visit.words.accessKeys.read.readsDefence] : []),
+    ...(takenOverBy ? [visit.words.accessKeys.takeover.by({ name: visit.name(takenOverBy) })] : []),
     describeLastUse(visit, lastUsedAt),
+    ...(endsAt ? [visit.words.accessKeys.takeover.ends({ when: visit.say.day(endsAt) })] : []),
   ].join(' ');
 
 function CreateButton({ visit, kind }: { readonly visit: Visit; readonly kind: ReadingKind }) {

@@ -1,4 +1,4 @@
-// The pages of one screen link or read key: create it, see its secret, revoke it.
+// The pages of one screen link or read key: create it, see its secret, take it over, revoke it.
 import type { ComponentChildren } from 'preact';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Checkbox, ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
@@ -66,7 +66,7 @@ export function NewKeyPage({ visit, kind }: Props) {
             />
           </>
         )}
-        <p class="consequence">{visit.words.accessKeys.lasts}</p>
+        <p class="consequence">{visit.words.accessKeys.lastsWhileMember}</p>
         <div class="acts">
           <button class="btn">{words.create}</button>
         </div>
@@ -125,6 +125,25 @@ export function SecretPage({ kind, name, ...shown }: Props & SecretProps & { rea
 /** A device's key is listed at its place. */
 export const listPathOf = ({ site }: ListedAccessKey): string =>
   site === null ? '/access-keys#keys' : `/devices/${site}`;
+
+export function TakeoverPage({ visit, shown }: { readonly visit: Visit; readonly shown: ListedAccessKey }) {
+  const { takeover: words, revoke } = visit.words.accessKeys;
+  const path = `/access-keys/${shown.accessKey}`;
+  return (
+    <KeyFrame visit={visit} title={words.confirm({ name: shown.name })} detail={describeKey(visit, shown)}>
+      <ErrorSummary visit={visit} />
+      {shown.endsAt && (
+        <>
+          <p class="consequence">{words.consequence({ name: visit.name(shown.takenOverBy ?? shown.createdBy) })}</p>
+          <div class="acts">
+            <ActionButton action={`${path}/takeover`}>{words.submit}</ActionButton>
+            <a href={`${path}/revocation`}>{revoke}</a>
+          </div>
+        </>
+      )}
+    </KeyFrame>
+  );
+}
 
 export function RevocationPage({ visit, shown }: { readonly visit: Visit; readonly shown: ListedAccessKey }) {
   const words = visit.words.accessKeys;

@@ -68,6 +68,19 @@ export const accessKeys = {
     revoking: 'The device can no longer raise the alarm. You cannot undo this, but you can create a new key.',
   },
   lasts: 'It belongs to the community, and works until a steward revokes it.',
+  lastsWhileMember:
+    'It works until a steward revokes it. If you leave the community, it ends 30 days later, unless a steward takes it over.',
+  takeover: {
+    task: message<{ name: string }>('“{name}” will stop working, because it is a former member’s screen link or key'),
+    review: 'Keep or revoke it',
+    ends: message<{ when: string }>('It ends on {when}, unless a steward takes it over.'),
+    by: message<{ name: string }>('Taken over by {name}.'),
+    confirm: message<{ name: string }>('Take over “{name}”?'),
+    consequence: message<{ name: string }>(
+      'It then goes on working, also for anybody who kept a copy. {name} is no longer a member, and may have one. To be safe, revoke it and create a new one.',
+    ),
+    submit: 'Take it over',
+  },
   shownOnce: 'Copy it now, because it is shown only once. If it gets lost, revoke it and create another.',
   existing: 'Screen links and read keys',
   used: {
