@@ -13,9 +13,11 @@ import {
   listOf,
   LogReader,
   objectOf,
+  phoneOf,
   Reading,
   Rejects,
   Secrets,
+  SeeOther,
   text,
   Viewing,
   Views,
@@ -80,6 +82,8 @@ export class OwnDataController {
   @Answers('OwnData', ownData)
   @Rejects('TooManyDownloads')
   async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
+    // A file would outlast the lock.
+    if (phoneOf(reply.request)) return new SeeOther('/my-page/data/entries');
     const { views, log, catalogue, secrets } = this;
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
     const then = { asOf: position, waitFor: position };

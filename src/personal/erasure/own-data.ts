@@ -25,15 +25,18 @@ export interface OwnData {
   readonly statements: readonly OwnStatement[];
 }
 
-interface Sources {
+interface EntrySources {
   readonly log: Pick<LogReader, 'readAll' | 'readStream'>;
   readonly catalogue: EventCatalogue;
   readonly secrets: Pick<Secrets, 'open'>;
   readonly acts: ReaderOf<typeof actsView.tables>;
   readonly record: RecordTables;
+  readonly position: number;
+}
+
+interface Sources extends EntrySources {
   readonly brought: ReaderOf<typeof broughtView.tables>;
   readonly statements: Iterable<OwnStatement>;
-  readonly position: number;
 }
 
 /** How many events to read before yielding to the event loop. */
@@ -43,7 +46,7 @@ const STEP = 200;
  * Decrypts a value if it is one of the person's own encrypted texts, and otherwise returns undefined. A user can type
  * text that merely looks encrypted, so failing to decrypt is not an error.
  */
-function decryptOwnText(person: string, value: unknown, { secrets }: Sources): string | undefined {
+function decryptOwnText(person: string, value: unknown, { secrets }: EntrySources): string | undefined {
   if (typeof value !== 'string' || !value.startsWith(`sealed.1.${person}.`)) return undefined;
   try {
     return secrets.open(value);
@@ -57,7 +60,7 @@ function decryptOwnText(person: string, value: unknown, { secrets }: Sources): s
 const isOwnBallot = ({ type, data }: Event, person: string): boolean =>
   (type === 'BallotCast' || type === 'BallotWithdrawn') && (data as BallotEvent['data']).voter === person;
 
-function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
+function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: EntrySources): OwnEntry | undefined {
   const { catalogue, log } = sources;
   const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
@@ -76,7 +79,7 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   return { position, time: instantOf(time), type, by: actor, data: Object.fromEntries(fields) };
 }
 
-function* readEventsOf(rows: Iterable<{ readonly since: number }>, { log }: Sources): Generator<StoredEvent> {
+function* readEventsOf(rows: Iterable<{ readonly since: number }>, { log }: EntrySources): Generator<StoredEvent> {
   for (const { since } of rows) yield* log.readAll(since - 1, 1);
 }
 
@@ -91,23 +94,32 @@ function findOwnLoad({ data }: StoredEvent, person: string, { brought }: Sources
 
 /**
  * Merges the person's acts, the streams of their account and membership, and the entries that name them: oldest first,
- * and each event once.
+ * and each event once. It starts after the position `after`.
  */
-function* readEventsOfPerson(person: string, sources: Sources): Generator<StoredEvent> {
+function* readEventsOfPerson(person: string, sources: EntrySources, after = 0): Generator<StoredEvent> {
   const { log, position: upTo } = sources;
   // `touchedAfter` leaves out the events of other streams that touch these.
   const streams = [personStream(person), memberStream(person)].map((stream) =>
     readStreamHistory(log, stream, { upTo, touchedAfter: upTo }),
   );
-  const naming = REACHES.map((reach) => sources.record.entry.scan({ reach, tag: person }));
-  const listed = [sources.acts.act.scan({ person }), ...naming].map((rows) => readEventsOf(rows, sources));
+  const firstFact = `${after}.0`;
+  const naming = REACHES.map((reach) => sources.record.entry.scan({ reach, tag: person }, firstFact));
+  const listed = [sources.acts.act.scan({ person }, firstFact), ...naming].map((rows) => readEventsOf(rows, sources));
   const readers = [...streams, ...listed];
   let heads: (StoredEvent | undefined)[] = readers.map((reader) => reader.next().value);
   for (;;) {
     const [oldest] = heads.filter((head) => head !== undefined).toSorted((a, b) => a.position - b.position);
     if (!oldest) return;
-    yield oldest;
+    if (oldest.position > after) yield oldest;
     heads = heads.map((head, index) => (head?.position === oldest.position ? readers[index]?.next().value : head));
+  }
+}
+
+/** The `entries` of a person's data that follow the position `after`. */
+export function* scanOwnEntries(viewer: Somebody, sources: EntrySources, after: number): Generator<OwnEntry> {
+  for (const stored of readEventsOfPerson(viewer.person, sources, after)) {
+    const entry = toOwnEntry(stored, viewer, sources);
+    if (entry) yield entry;
   }
 }
 

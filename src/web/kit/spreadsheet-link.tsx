@@ -12,6 +12,7 @@ interface Props {
 
 /** Links to the whole list as a spreadsheet, keeping the reader's filters and chosen point in time. */
 export function SpreadsheetLink({ visit, list, filters = [], always = {} }: Props) {
+  if (visit.phone?.active) return null;
   const chosen = filters
     .map((name): [string, string] => [name, visit.query[name]?.trim() ?? ''])
     .filter(([, value]) => value !== '')

@@ -2,6 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import type { FastifyInstance } from 'fastify';
 import type { PageHooks } from '#http';
+import { keepFilesOffSharedPhones } from '#web/pages/community/phones/no-files.ts';
 import { answerBallotsUncompressed } from '#web/pages/governance/voting/uncompressed.ts';
 import { LocalTimeQueryHook } from './picked-moment.ts';
 
@@ -12,5 +13,6 @@ export class SiteHooks implements PageHooks {
   install(server: FastifyInstance): void {
     this.localTime.install(server);
     answerBallotsUncompressed(server);
+    keepFilesOffSharedPhones(server);
   }
 }

@@ -70,6 +70,11 @@ export const edgeRejections = defineRejections({
   ],
   PinRequired: [401, 'on a shared phone, this step needs your PIN', 'Do it on its page, which asks for the PIN.'],
   WrongPin: [401, 'that PIN is wrong', 'Try again. After five wrong tries, you have to wait.'],
+  NoFilesOnSharedPhone: [
+    403,
+    'this file is not saved on a shared phone, because the next person could open it',
+    'Use a device of your own.',
+  ],
   FormOfAnotherPerson: [
     401,
     'this form was opened before you began to use this phone',

@@ -6,7 +6,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** `textRevision` → `Text revision`. */
-const heading = (name: string): string => {
+export const heading = (name: string): string => {
   const words = name.replace(/(?<=[a-z0-9])(?=[A-Z])|-/g, ' ').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 };
@@ -46,7 +46,7 @@ function withUnits(visit: Visit, fields: Fields): Fields {
 const isNamelessId = (visit: Visit, value: unknown): boolean =>
   typeof value === 'string' && isUuid(value) && visit.nameOf(value) === undefined;
 
-function Value({
+export function Value({
   visit,
   value,
   depth,

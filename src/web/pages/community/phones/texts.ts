@@ -87,6 +87,11 @@ export const phone = {
     ownedBy: message<{ name: string }>('It belongs to {name}.'),
     giveUp: 'It is not my own phone',
   },
+  ownData: {
+    title: 'Your data',
+    why: 'This phone is shared, so no file is saved on it. This page closes when the phone locks. To keep a copy, download it on a device of your own.',
+    elsewhere: 'The loads that you brought and your statements are on your page.',
+  },
   wrongPins: {
     title: message<{ name: string; count: number; when: string }>(
       'A wrong PIN was entered {count} times for {name} on a shared phone, {when}',

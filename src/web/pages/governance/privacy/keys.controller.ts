@@ -1,7 +1,7 @@
 // Pages on which trustees offer and release their keys.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { Acting, Command, edgeRejections, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -24,6 +24,8 @@ export class TrusteePages {
     assertMembersOnly(visit.viewer);
     const of = await loadProposalSubject(visit);
     if (!visit.refused && (visit.isPast || of.row.state !== 'deliberation')) return new SeeOther(visit.to(of.href));
+    // The page's script would save the private key as a file.
+    if (visit.phone) throw edgeRejections.NoFilesOnSharedPhone();
     const hasKey = (await loadOfferedKeys(visit, of.row)).some(({ trustee }) => trustee === visit.viewer.person);
     return this.pages.show(visit, {
       title: visit.words.polling.trustees.make.title,

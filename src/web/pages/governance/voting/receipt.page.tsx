@@ -123,7 +123,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, ear
       {earlyClose}
       <NextVote visit={visit} waiting={waiting} />
       <ReceiptSlip visit={visit} row={row} statement={statement} />
-      <p>
+      {!visit.phone && <p>
         <ButtonLink
           variant={waiting.length > 0 ? 'secondary' : 'primary'}
           href={`/receipts/${statement.position}.json`}
@@ -131,7 +131,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, ear
         >
           {receipt.save}
         </ButtonLink>
-      </p>
+      </p>}
       <p class="soft">
         {receipt.proves}
         {isOpen && !isOwnBallotFixed(visit, ballot) && (

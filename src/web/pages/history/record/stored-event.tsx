@@ -32,7 +32,7 @@ export function StoredEvent({ visit, catalogue, event: { type, position, stream,
       ))}
       <dt>{words.data}</dt>
       <dd>
-        {json.length <= MAX_DATA_LENGTH ? (
+        {json.length <= MAX_DATA_LENGTH || visit.phone ? (
           <pre>{json}</pre>
         ) : (
           <a href={`/events?after=${position - 1}&limit=1`} download={`event-${position}.json`}>
