@@ -64,7 +64,11 @@ inBrowser('a cooperative with few phones', (browser) => {
         expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(0);
         for (const candidate of [/^Zara/, /^Rosa/, /^Iva/])
           await page.getByRole('checkbox', { name: candidate }).check();
+        const sent = page.waitForRequest(/\/ballot$/);
         await submit(page, 'Cast my vote');
+        // A blank stands in for Oren, so that the request is as long as with any other ticks.
+        const ticks = new URLSearchParams((await sent).postData() ?? '').getAll('approved[]');
+        expect(ticks.map((tick) => tick.trim() !== '')).toEqual([true, true, true, false]);
         await sees(page, 'Your ballot is cast. Pass the phone on.');
       }
     }

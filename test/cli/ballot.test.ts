@@ -1,9 +1,11 @@
 // Voters and trustees on the command line: what they make stays on their machine, and the service gets what is sealed.
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
 import { begin } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
+import { Commands } from '#http';
+import { runtimeRejections } from '#runtime';
 import { sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import type { Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -88,7 +90,7 @@ test('a sealed vote runs from the trustees’ keys to the count', async () => {
   expect(stdout).toContain('Spoiled     1: the keys on record open none of them\nThe certificate agrees.');
 });
 
-test('a secret vote can only be recounted with access to the service’s secrets', async () => {
+test('a secret ballot is cast although its answer is lost, and only the service’s secrets recount it', async () => {
   const { zara, oren, iva } = town;
   const { body } = await oren.posts('/proposals', {
     title: 'Discreetly',
@@ -100,6 +102,12 @@ test('a secret vote can only be recounted with access to the service’s secrets
   await oren.posts(`/proposals/${proposal}/submission`);
   for (const step of ['admission', 'freeze']) await zara.posts(`/proposals/${proposal}/${step}`);
   await town.passes({ days: 3 });
+  const commands = town.service.service.edge.app.get(Commands);
+  const run = commands.run.bind(commands);
+  jest.spyOn(commands, 'run').mockImplementationOnce(async (...sent) => {
+    await run(...sent);
+    throw runtimeRejections.OutcomeUnknown();
+  });
   for (const [who, choice] of [
     [zara, 'yes'],
     [oren, 'yes'],

@@ -1,9 +1,11 @@
 // Votes that not everybody can read: a secret ballot on a person, and ballots sealed until the close.
+import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { roundsChecked } from '../support/case-file.ts';
 import { journey } from '../support/journey.ts';
 import { told, type Known, type Person } from '../support/person.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
 
@@ -118,6 +120,87 @@ describe('given a vote on a person', () => {
       recounted: { yes: 2, no: 1 },
       otherwise: { outcome: 'NotApproved' },
     });
+  });
+});
+
+describe('given secret ballots that somebody wants proved', () => {
+  const key = randomUUID();
+  const SECRET = { measure: { kind: 'resolution' }, privacy: 'secret' };
+  let page: string;
+
+  /** The answers to Mara’s request, sent again with each choice, for real and as a dry run. */
+  async function resends(): Promise<object[]> {
+    const answers = [];
+    for (const choice of ['yes', 'no', 'abstain'])
+      for (const isDry of ['true', 'false']) {
+        const { status, body } = await mara.puts(`${page}/ballot`, { choice }, { key, headers: { 'biolithic-dry-run': isDry } });
+        answers.push({ ...body, status, instance: undefined });
+      }
+    return answers;
+  }
+
+  test('when a ballot is resent, then every choice gets one answer, which says that it arrived', async () => {
+    page = `/proposals/${await voting(SECRET)}`;
+    const { position } = (await mara.puts(`${page}/ballot`, { choice: 'no' }, { key })).body;
+    const [first, ...others] = await resends();
+    expect(first).toMatchObject({ status: 409, name: 'BallotAlreadyReceived', details: { position } });
+    for (const other of others) expect(other).toEqual(first);
+    expect(await town.head()).toBe(position);
+  });
+
+  test('when its key is used for another vote, then nothing claims that this ballot arrived', async () => {
+    const answer = await mara.puts(`/proposals/${randomUUID()}/ballot`, { choice: 'no' }, { key });
+    expect(told(answer)).toBe('422 IdempotencyKeyReused');
+  });
+
+  test('when a form is tapped three times, and sent again with another choice, then the last choice counts', async () => {
+    const browser = await browserOf(town.service, nils.id);
+    const send = (choice: string) => browser.send(`${page}/ballot`, { 'idempotency-key': key, choice });
+    const answers = [...(await Promise.all(['no', 'no', 'no'].map(send))), await send('yes    ')];
+    expect(answers.map(({ location }) => location)).toEqual(answers.map(() => `${page}/receipt`));
+    await town.passes({ days: 7 });
+    expect(await town.reads(nils, page)).toMatchObject({ certificate: { yes: 1, no: 1 } });
+  });
+
+  test('when it is resent after the close, then every choice still gets one answer', async () => {
+    const [first, ...others] = await resends();
+    expect(first).toMatchObject({ name: 'BallotAlreadyReceived' });
+    for (const other of others) expect(other).toEqual(first);
+  });
+
+  test('when choices and ranks are sent, then each is as long as any other, and so is a refusal', async () => {
+    const options = Array.from({ length: 10 }, (_, n) => ({
+      option: `site-${n}`,
+      title: `Site ${n}`,
+      prose: 'We meet there.',
+      measure: { kind: 'resolution' },
+    }));
+    const ranked = await deliberated({ ...SECRET, measure: { kind: 'choose-one', method: 'ranked', options } });
+    await town.zara.posts(`/proposals/${ranked}/freeze`);
+    page = `/proposals/${await voting(SECRET)}`;
+    const browser = await browserOf(town.service, nils.id);
+    const widthsIn = async (path: string, field: RegExp) =>
+      new Set(Array.from((await browser.open(path)).html.matchAll(field), ([, value = '']) => value.length));
+    expect(await widthsIn(page, /name="choice" value="([^"]*)"/g)).toEqual(new Set([7]));
+    expect(await widthsIn(`/proposals/${ranked}`, /<option value="([^"]*)"/g)).toEqual(new Set([2]));
+
+    const rank = (first: string) =>
+      browser.send(`/proposals/${ranked}/ballot`, { method: 'ranked', 'rank.site-0': first, 'rank.site-1': '  ' });
+    expect([(await rank('  ')).status, (await rank('1 ')).status]).toEqual([400, 303]);
+
+    const lengths = new Set<string | null>();
+    for (const choice of ['yes    ', 'no     ', 'abstain']) {
+      const { status, headers, body } = await fetch(`${town.url}${page}/ballot`, {
+        method: 'POST',
+        headers: { cookie: browser.cookie, accept: 'text/html', 'sec-fetch-site': 'same-origin' },
+        body: new URLSearchParams({ 'idempotency-key': randomUUID(), choice, hall: 'empty' }),
+      });
+      await body?.cancel();
+      expect([status, headers.get('content-encoding')]).toEqual([400, null]);
+      lengths.add(headers.get('content-length'));
+    }
+    expect([...lengths]).toEqual([expect.stringMatching(/^\d+$/)]);
+    await town.passes({ days: 7 });
   });
 });
 

@@ -4,9 +4,16 @@ import { MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const accessKeys: CastTour = {
-  sight: { AccessKeyCreated: MEMBERS, AccessKeyRevoked: MEMBERS, AccessKeyUsed: MEMBERS },
+  sight: {
+    AccessKeyCreated: MEMBERS,
+    AccessKeyEndScheduled: MEMBERS,
+    AccessKeyTakenOver: MEMBERS,
+    AccessKeyRevoked: MEMBERS,
+    AccessKeyUsed: MEMBERS,
+  },
 
-  async walk({ zara, oren, mira, does, refuses }) {
+  async walk(town) {
+    const { zara, oren, mira, does, refuses } = town;
     await refuses('StewardRequired', mira, 'POST /access-keys', { kind: 'read', name: 'My own charts' });
     await does(zara, 'POST /access-keys', { kind: 'screen', name: 'Library foyer' });
     const { id, secret } = (
@@ -24,5 +31,15 @@ export const accessKeys: CastTour = {
     await does(oren, `DELETE /access-keys/${key.id}`);
     await refuses('NoSuchAccessKey', oren, `DELETE /access-keys/${key.id}`);
     await refuses('InvalidAccessKey', key, 'GET /materials');
+
+    const leaver = await town.member('Leaving steward');
+    await town.approves({ kind: 'grant-role', person: leaver.id, role: 'steward' });
+    const hers = `/access-keys/${await town.makes(leaver, 'POST /access-keys', { kind: 'read', name: 'Office' })}`;
+    await refuses('AccessKeyNotEnding', oren, `POST ${hers}/takeover`);
+    await does(leaver, 'POST /membership/resignation');
+    await town.readsAll(mira, '/access-keys');
+    await refuses('StewardRequired', mira, `POST ${hers}/takeover`);
+    await does(oren, `POST ${hers}/takeover`);
+    await does(oren, `DELETE ${hers}`);
   },
 };

@@ -204,6 +204,52 @@ test('a shared phone stores no personal response', async () => {
   expect((await askApi('GET', '/my-page')).headers.get('cache-control')).toBe('no-store');
 });
 
+describe('a member’s own files', () => {
+  test('her data is a page, with every entry of the file, and the lock closes it', async () => {
+    for (let n = 0; n < 50; n += 1) await town.does(town.kim, 'POST /tokens');
+    const { entries } = await town.reads<{ entries: unknown[] }>(town.kim, '/my-page/data');
+    const path = (await phone.open('/my-page/data')).location ?? '';
+    const pages = [];
+    for (let next: string | undefined = path; next; ) {
+      const { html } = await phone.open(next);
+      pages.push(html);
+      next = /href="([^"]*cursor=\d+)"/.exec(html)?.[1];
+    }
+    expect(pages.length).toBeGreaterThan(1);
+    expect(pages.join('').match(/<\/h2><p class="soft">/g)).toHaveLength(entries.length);
+    expect(pages[0]).toMatch(/<dt>Name<\/dt><dd>Kim<\/dd>/);
+    expect((await askApi('GET', '/my-page/data.json', undefined, {})).headers.get('content-disposition')).toBeNull();
+    await phone.lock();
+    expect((await phone.open(path)).location).toBe(`/phone?to=${encodeURIComponent(path)}`);
+  });
+
+  test('a spreadsheet, a case file, evidence and a proof are refused, but not on a device of her own', async () => {
+    const lot = await town.lot(await town.material(), 5);
+    const { body } = await town.kim.brings('My identity card', 'text/plain');
+    const own = await browserOf(town.service, kim);
+    await town.reads(town.kim, '/my-page');
+    const evidence = `/evidence/${body.events[0].data.hash}`;
+    for (const path of ['/lots.csv', '/lots.xlsx', `/case-files/lot/${lot}`, evidence, `/record/proofs/${body.position}`]) {
+      const { status, text } = await phone.open(path);
+      expect([path, status, text]).toEqual([path, 403, expect.stringContaining('is not saved on a shared phone')]);
+      expect((await own.open(path)).status).toBe(200);
+    }
+    expect((await askApi('GET', evidence)).name).toBe('NoFilesOnSharedPhone');
+    expect((await askApi('GET', evidence, undefined, { accept: 'image/webp,*/*' })).status).toBe(200);
+  });
+
+  test('a voter can read what is attached to a proposal, but a trustee makes no key', async () => {
+    const draft = { title: 'A roof', prose: 'See the offer.', measure: { kind: 'resolution' }, privacy: 'sealed' };
+    const page = `/proposals/${await town.makes(town.oren, 'POST /proposals', draft)}`;
+    const { hash } = (await town.oren.brings('The offer', 'text/plain')).body.events[0].data;
+    const attachment = await town.makes(town.oren, `POST ${page}/attachments`, { hash, name: 'offer.txt' });
+    await town.does(town.oren, `POST ${page}/submission`);
+    await town.does(town.zara, `POST ${page}/admission`);
+    expect((await phone.open(`${page}/attachments/${attachment}`)).html).toBe('The offer');
+    expect((await phone.open(`${page}/trustee-keys`)).text).toContain('is not saved on a shared phone');
+  });
+});
+
 test('a locked phone shows the names in place of a members’ page, and returns there', async () => {
   await phone.lock();
   const names = await phone.open('/relinkings');
@@ -277,10 +323,8 @@ describe('an unlocked phone is not enough', () => {
 });
 
 describe('a ballot', () => {
-  async function openVote() {
-    const name = `metal-${randomUUID().slice(0, 8)}`;
-    await town.addsMaterial(name);
-    const page = `/proposals/${await town.proposal(name, [{ kind: 'two-person', id: name, materials: [name], second: 'keeper' }])}`;
+  async function openVote(privacy = 'open') {
+    const page = `/proposals/${await town.callsVote({ title: 'A new gate', measure: { kind: 'resolution' }, privacy })}`;
     await town.passes({ days: 3 });
     await phone.unlock(zara, '1111');
     const choices = async () =>
@@ -296,6 +340,19 @@ describe('a ballot', () => {
     expect((await phone.open(location ?? '')).text).toContain('Your ballot is cast. Pass the phone on. Who is using');
     expect([await kept.reader(), await choices()]).toEqual(['nobody', ['yes']]);
     expect((await kept.submit(form, action, { choice: 'yes' })).text).toContain('was already sent');
+  });
+
+  test.each(['yes', 'no'])('that is secret gets one answer if a second tap with %s overtakes the lock', async (choice) => {
+    const { page, action, choices } = await openVote('secret');
+    const form = await phone.open(page);
+    await phone.submit(form, action, { choice: 'yes' });
+    await phone.unlock(zara, '1111');
+    const { location } = await phone.submit(form, action, { choice });
+    expect((await phone.open(location ?? '')).text).toContain('Your ballot is cast as you first sent it.');
+    expect([await phone.reader(), await choices()]).toEqual(['nobody', [null]]);
+    await phone.unlock(zara, '1111');
+    const receipt = await phone.open(`${page}/receipt`);
+    expect([receipt.text.includes('A new gate'), receipt.html.includes(' download')]).toEqual([true, false]);
   });
 
   test('is changed or withdrawn only with the PIN', async () => {

@@ -1,7 +1,7 @@
 // Late is not on the roll and has voted all the same: stewards read why, and decide whether it counts, by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { journey } from '../../../../support/journey.ts';
-import type { Person } from '../../../../support/person.ts';
+import { told, type Person } from '../../../../support/person.ts';
 import type { TestTown } from '../../../../support/town.ts';
 import { openTown } from '../../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
@@ -44,6 +44,13 @@ test('somebody missing from the roll is offered a provisional ballot, which need
   expect(cast.location).toBe(vote);
   expect((await claimant.open(vote)).text).toContain('It counts if two stewards uphold your claim.');
   expect((await steward.open(vote)).html).toContain(`href="${page}"`);
+});
+
+test('resending a provisional ballot does not prove its choice', async () => {
+  const send = async (choice: string) =>
+    told(await late.puts(`${vote}/provisional-ballot`, { choice, grounds: 'I was admitted at the spring meeting.' }, { key: 'once' }));
+  expect(await send('yes')).toBe('200 ProvisionalBallotCast');
+  expect([await send('yes'), await send('no')]).toEqual(['409 BallotAlreadyReceived', '409 BallotAlreadyReceived']);
 });
 
 test('people involved in the vote can read the claim, and others are asked to decide it', async () => {

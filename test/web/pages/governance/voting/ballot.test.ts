@@ -24,6 +24,10 @@ describe('a ballot form is read as a choice', () => {
     [{ method: 'ranked', rank: { shed: '2', garden: '1', field: '2', 'status-quo': '' } }, 'garden>shed=field'],
     [{ method: 'ranked', rank: { shed: '', garden: '' } }, 'abstain'],
     [{ method: 'ranked', rank: { a: '10', b: '9' } }, 'b>a'],
+    [{ choice: 'no     ' }, 'no'],
+    [{ method: 'approval', approved: ['shed', '      '] }, 'shed'],
+    [{ method: 'approval', approved: ['    ', '      '] }, 'none'],
+    [{ method: 'ranked', rank: { a: '10', b: '9 ', c: '  ' } }, 'b>a'],
     [{}, ''],
   ])('%j: %s', (fields, choice) => {
     expect(encodeChoice(fields)).toBe(choice);
