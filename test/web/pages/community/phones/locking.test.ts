@@ -218,7 +218,7 @@ describe('a member’s own files', () => {
     expect(pages.length).toBeGreaterThan(1);
     expect(pages.join('').match(/<\/h2><p class="soft">/g)).toHaveLength(entries.length);
     expect(pages[0]).toMatch(/<dt>Name<\/dt><dd>Kim<\/dd>/);
-    expect((await askApi('GET', '/my-page/data.json', undefined, {})).headers.get('content-disposition')).toBeNull();
+    expect((await askApi('GET', '/my-page/data.json')).headers.get('content-disposition')).toBeNull();
     await phone.lock();
     expect((await phone.open(path)).location).toBe(`/phone?to=${encodeURIComponent(path)}`);
   });
@@ -242,10 +242,11 @@ describe('a member’s own files', () => {
     const draft = { title: 'A roof', prose: 'See the offer.', measure: { kind: 'resolution' }, privacy: 'sealed' };
     const page = `/proposals/${await town.makes(town.oren, 'POST /proposals', draft)}`;
     const { hash } = (await town.oren.brings('The offer', 'text/plain')).body.events[0].data;
-    const attachment = await town.makes(town.oren, `POST ${page}/attachments`, { hash, name: 'offer.txt' });
+    await town.does(town.oren, `POST ${page}/attachments`, { hash, name: 'offer.txt' });
     await town.does(town.oren, `POST ${page}/submission`);
     await town.does(town.zara, `POST ${page}/admission`);
-    expect((await phone.open(`${page}/attachments/${attachment}`)).html).toBe('The offer');
+    const { rows } = await town.reads<{ rows: { key: string }[] }>(town.kim, `${page}/attachments`);
+    expect((await phone.open(`${page}/attachments/${rows[0]?.key}`)).html).toBe('The offer');
     expect((await phone.open(`${page}/trustee-keys`)).text).toContain('is not saved on a shared phone');
   });
 });
