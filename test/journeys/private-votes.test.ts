@@ -133,7 +133,11 @@ describe('given secret ballots that somebody wants proved', () => {
     const answers = [];
     for (const choice of ['yes', 'no', 'abstain'])
       for (const isDry of ['true', 'false']) {
-        const { status, body } = await mara.puts(`${page}/ballot`, { choice }, { key, headers: { 'biolithic-dry-run': isDry } });
+        const { status, body } = await mara.puts(
+          `${page}/ballot`,
+          { choice },
+          { key, headers: { 'biolithic-dry-run': isDry } },
+        );
         answers.push({ ...body, status, instance: undefined });
       }
     return answers;

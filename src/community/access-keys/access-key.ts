@@ -21,7 +21,14 @@ import {
 import { communityRejections } from '../directory/rejections.ts';
 import { holdsRole, isMemberOrSuspended, type Membership } from '../directory/membership.ts';
 import { hashSecretCode } from '../people/invitation.ts';
-import type { CreateAccessKey, EndAccessKey, NoteAccessKeyUse, RevokeAccessKey, ScheduleAccessKeyEnd, TakeOverAccessKey } from './access-key.commands.ts';
+import type {
+  CreateAccessKey,
+  EndAccessKey,
+  NoteAccessKeyUse,
+  RevokeAccessKey,
+  ScheduleAccessKeyEnd,
+  TakeOverAccessKey,
+} from './access-key.commands.ts';
 
 /** All keys share a stream, so that a secret alone finds its key. */
 export const ACCESS_KEYS_STREAM = 'access-keys';
@@ -150,7 +157,8 @@ export const listLeaversKeys = (keys: readonly HeldKey[], membershipOf: (person:
     .map(({ accessKey }) => accessKey);
 
 function evolve(keys: readonly HeldKey[], { type, data, actor }: Recorded<HeldKeyEvent>): readonly HeldKey[] {
-  const change = (to: (key: HeldKey) => HeldKey) => keys.map((key) => (key.accessKey === data.accessKey ? to(key) : key));
+  const change = (to: (key: HeldKey) => HeldKey) =>
+    keys.map((key) => (key.accessKey === data.accessKey ? to(key) : key));
   switch (type) {
     case 'AccessKeyCreated':
       return [...keys, { ...data, holder: actor }];

@@ -3,7 +3,13 @@ import { SIGN_IN_KEY, type Act, type Event, type Fold } from '#kernel';
 import type { Load } from '#runtime';
 import { membership, memberStream } from '../directory/membership.ts';
 import { loadActorMembership } from '../people/people.context.ts';
-import { ACCESS_KEYS_STREAM, accessKeysDecider, deriveAccessKeySecret, listLeaversKeys, type KeyContext } from './access-key.ts';
+import {
+  ACCESS_KEYS_STREAM,
+  accessKeysDecider,
+  deriveAccessKeySecret,
+  listLeaversKeys,
+  type KeyContext,
+} from './access-key.ts';
 
 export const loadKeyContext = (load: Load, act: Act): KeyContext => ({
   membership: loadActorMembership(load, act),

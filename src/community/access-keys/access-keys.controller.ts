@@ -41,7 +41,10 @@ const ACCESS_KEY = objectOf<ListedAccessKey>({
   createdBy: uuid('Id of the steward who created it.'),
   createdAt: instant('When it was created.'),
   takenOverBy: orNull(uuid(), 'Id of the steward who last took it over from a former member.'),
-  endsAt: orNull(instant(), 'When it stops working, unless a steward takes it over. Null while its holder is a member.'),
+  endsAt: orNull(
+    instant(),
+    'When it stops working, unless a steward takes it over. Null while its holder is a member.',
+  ),
   lastUsedAt: orNull(
     instant(),
     'When it was last used, or null if never. After a restart or on another replica, it may be an earlier use on that day.',

@@ -1,7 +1,14 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { CreateAccessKey, EndAccessKey, NoteAccessKeyUse, RevokeAccessKey, ScheduleAccessKeyEnd, TakeOverAccessKey } from './access-key.commands.ts';
+import {
+  CreateAccessKey,
+  EndAccessKey,
+  NoteAccessKeyUse,
+  RevokeAccessKey,
+  ScheduleAccessKeyEnd,
+  TakeOverAccessKey,
+} from './access-key.commands.ts';
 import { ACCESS_KEYS_STREAM, accessKeysDecider, accessKeyUseDecider, accessKeyUseStream } from './access-key.ts';
 import { loadKeyContext } from './access-keys.context.ts';
 
@@ -21,4 +28,5 @@ export class TakeOverAccessKeyHandler extends DeciderHandler(accessKeysDecider, 
 
 export const serviceCommands = [
   handles(accessKeysDecider, [ScheduleAccessKeyEnd, EndAccessKey], streams),
-handles(accessKeyUseDecider, [NoteAccessKeyUse], { stream: accessKeyUseStream })];
+  handles(accessKeyUseDecider, [NoteAccessKeyUse], { stream: accessKeyUseStream }),
+];

@@ -17,4 +17,8 @@ export { loadKeyContext, loadLeaversKeys } from './access-keys.context.ts';
 export { listAccessKeys, type ListedAccessKey } from './access-keys.queries.ts';
 export { accessKeysView };
 
-export const accessKeysRegistry: Registered = { events: [accessKeyEvents], views: [accessKeysView], processes: [endAccessKeysProcess] };
+export const accessKeysRegistry: Registered = {
+  events: [accessKeyEvents],
+  views: [accessKeysView],
+  processes: [endAccessKeysProcess],
+};

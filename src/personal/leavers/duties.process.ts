@@ -22,7 +22,12 @@ export const listDutiesProcess = process<UndertakingsEvent | DutiesEvent, ListDu
 });
 
 interface Release {
-  readonly command: 'ReleasePledge' | 'ReleaseResponder' | 'ReplaceCaseJudge' | 'ReplaceAppealJudges' | 'ScheduleAccessKeyEnd';
+  readonly command:
+    | 'ReleasePledge'
+    | 'ReleaseResponder'
+    | 'ReplaceCaseJudge'
+    | 'ReplaceAppealJudges'
+    | 'ScheduleAccessKeyEnd';
   readonly fields: Readonly<Record<string, string>>;
 }
 

@@ -17,7 +17,9 @@ const wouldBeSaved = ({ headers }: FastifyRequest, reply: FastifyReply): boolean
 export function keepFilesOffSharedPhones(server: FastifyInstance): void {
   server.addHook('onSend', (request, reply, payload, done) => {
     const isRefused =
-      phoneOf(request)?.active && wouldBeSaved(request, reply) && !FOR_EVERY_MEMBER.includes(request.routeOptions.url ?? '');
+      phoneOf(request)?.active &&
+      wouldBeSaved(request, reply) &&
+      !FOR_EVERY_MEMBER.includes(request.routeOptions.url ?? '');
     if (!isRefused) return done(null, payload);
     if (payload instanceof Readable) payload.destroy();
     done(edgeRejections.NoFilesOnSharedPhone());

@@ -40,7 +40,13 @@ function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen
         <label class="c">
           <Swatch part={choice} />
           <span>{decisions.choice[choice]}</span>
-          <input type="radio" name="choice" value={choice.padEnd(CHOICE_WIDTH)} required checked={choice === chosen?.trim()} />
+          <input
+            type="radio"
+            name="choice"
+            value={choice.padEnd(CHOICE_WIDTH)}
+            required
+            checked={choice === chosen?.trim()}
+          />
         </label>
       ))}
     </>

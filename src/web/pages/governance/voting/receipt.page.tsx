@@ -123,15 +123,17 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, ear
       {earlyClose}
       <NextVote visit={visit} waiting={waiting} />
       <ReceiptSlip visit={visit} row={row} statement={statement} />
-      {!visit.phone && <p>
-        <ButtonLink
-          variant={waiting.length > 0 ? 'secondary' : 'primary'}
-          href={`/receipts/${statement.position}.json`}
-          download={`receipt-${statement.position}.json`}
-        >
-          {receipt.save}
-        </ButtonLink>
-      </p>}
+      {!visit.phone && (
+        <p>
+          <ButtonLink
+            variant={waiting.length > 0 ? 'secondary' : 'primary'}
+            href={`/receipts/${statement.position}.json`}
+            download={`receipt-${statement.position}.json`}
+          >
+            {receipt.save}
+          </ButtonLink>
+        </p>
+      )}
       <p class="soft">
         {receipt.proves}
         {isOpen && !isOwnBallotFixed(visit, ballot) && (

@@ -36,6 +36,9 @@ export class OwnDataPages {
       .toArray();
     const entries = found.slice(0, ENTRIES_PER_PAGE);
     const next = found.length > entries.length ? entries.at(-1)?.position : undefined;
-    return this.pages.show(visit, { title: visit.words.phone.ownData.title, main: OwnDataPage({ visit, entries, next }) });
+    return this.pages.show(visit, {
+      title: visit.words.phone.ownData.title,
+      main: OwnDataPage({ visit, entries, next }),
+    });
   }
 }

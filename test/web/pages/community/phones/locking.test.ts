@@ -210,7 +210,7 @@ describe('a member’s own files', () => {
     const { entries } = await town.reads<{ entries: unknown[] }>(town.kim, '/my-page/data');
     const path = (await phone.open('/my-page/data')).location ?? '';
     const pages = [];
-    for (let next: string | undefined = path; next; ) {
+    for (let next: string | undefined = path; next;) {
       const { html } = await phone.open(next);
       pages.push(html);
       next = /href="([^"]*cursor=\d+)"/.exec(html)?.[1];
@@ -229,7 +229,13 @@ describe('a member’s own files', () => {
     const own = await browserOf(town.service, kim);
     await town.reads(town.kim, '/my-page');
     const evidence = `/evidence/${body.events[0].data.hash}`;
-    for (const path of ['/lots.csv', '/lots.xlsx', `/case-files/lot/${lot}`, evidence, `/record/proofs/${body.position}`]) {
+    for (const path of [
+      '/lots.csv',
+      '/lots.xlsx',
+      `/case-files/lot/${lot}`,
+      evidence,
+      `/record/proofs/${body.position}`,
+    ]) {
       const { status, text } = await phone.open(path);
       expect([path, status, text]).toEqual([path, 403, expect.stringContaining('is not saved on a shared phone')]);
       expect((await own.open(path)).status).toBe(200);
@@ -343,18 +349,21 @@ describe('a ballot', () => {
     expect((await kept.submit(form, action, { choice: 'yes' })).text).toContain('was already sent');
   });
 
-  test.each(['yes', 'no'])('that is secret gets one answer if a second tap with %s overtakes the lock', async (choice) => {
-    const { page, action, choices } = await openVote('secret');
-    const form = await phone.open(page);
-    await phone.submit(form, action, { choice: 'yes' });
-    await phone.unlock(zara, '1111');
-    const { location } = await phone.submit(form, action, { choice });
-    expect((await phone.open(location ?? '')).text).toContain('Your ballot is cast as you first sent it.');
-    expect([await phone.reader(), await choices()]).toEqual(['nobody', [null]]);
-    await phone.unlock(zara, '1111');
-    const receipt = await phone.open(`${page}/receipt`);
-    expect([receipt.text.includes('A new gate'), receipt.html.includes(' download')]).toEqual([true, false]);
-  });
+  test.each(['yes', 'no'])(
+    'that is secret gets one answer if a second tap with %s overtakes the lock',
+    async (choice) => {
+      const { page, action, choices } = await openVote('secret');
+      const form = await phone.open(page);
+      await phone.submit(form, action, { choice: 'yes' });
+      await phone.unlock(zara, '1111');
+      const { location } = await phone.submit(form, action, { choice });
+      expect((await phone.open(location ?? '')).text).toContain('Your ballot is cast as you first sent it.');
+      expect([await phone.reader(), await choices()]).toEqual(['nobody', [null]]);
+      await phone.unlock(zara, '1111');
+      const receipt = await phone.open(`${page}/receipt`);
+      expect([receipt.text.includes('A new gate'), receipt.html.includes(' download')]).toEqual([true, false]);
+    },
+  );
 
   test('is changed or withdrawn only with the PIN', async () => {
     const { page, action, choices } = await openVote();

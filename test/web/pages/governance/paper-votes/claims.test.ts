@@ -48,7 +48,13 @@ test('somebody missing from the roll is offered a provisional ballot, which need
 
 test('resending a provisional ballot does not prove its choice', async () => {
   const send = async (choice: string) =>
-    told(await late.puts(`${vote}/provisional-ballot`, { choice, grounds: 'I was admitted at the spring meeting.' }, { key: 'once' }));
+    told(
+      await late.puts(
+        `${vote}/provisional-ballot`,
+        { choice, grounds: 'I was admitted at the spring meeting.' },
+        { key: 'once' },
+      ),
+    );
   expect(await send('yes')).toBe('200 ProvisionalBallotCast');
   expect([await send('yes'), await send('no')]).toEqual(['409 BallotAlreadyReceived', '409 BallotAlreadyReceived']);
 });
