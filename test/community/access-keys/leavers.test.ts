@@ -2,11 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { ACCESS_KEYS_STREAM, type AccessKeyCreated, type ListedAccessKey } from '#community';
+import { msOf, SimulatedClock } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { journey } from '../../support/journey.ts';
 import type { Somebody } from '../../support/person.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
-import { SimulatedService } from '../../support/simulated-service.ts';
+import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import type { TestTown } from '../../support/town.ts';
 import { openTown } from '../../support/town-builders.ts';
@@ -15,7 +16,7 @@ journey();
 
 const place = temporaryDirectory();
 let town: TestTown;
-let restarted: SimulatedService | undefined;
+let restarted: ServiceHere | undefined;
 let mara: Somebody;
 let office: Somebody;
 let grafana: Somebody;
@@ -100,8 +101,8 @@ test('the key of somebody who left under an earlier release gets 30 days from th
   });
   const [begins, ends] = [town.in({}), town.in({ days: 30 })];
   await town.close();
-  restarted = await SimulatedService.open({ data: place.path, begins });
-  const { zara } = town.at(restarted.service.url);
-  const { body } = await zara.reads('/access-keys', await restarted.head());
+  restarted = await startTestService({ data: place.path, clock: new SimulatedClock(msOf(begins)) });
+  const { zara } = town.at(restarted.url);
+  const { body } = await zara.reads('/access-keys', restarted.service.stores.log.head().position);
   expect(endsOf(body)).toEqual({ Old: ends, Sensor: null, Depot: null });
 });

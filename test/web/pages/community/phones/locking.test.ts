@@ -227,14 +227,14 @@ describe('a member’s own files', () => {
     const lot = await town.lot(await town.material(), 5);
     const { body } = await town.kim.brings('My identity card', 'text/plain');
     const own = await browserOf(town.service, kim);
-    await town.reads(town.kim, '/my-page');
-    const evidence = `/evidence/${body.events[0].data.hash}`;
+    const position = await town.passes({});
+    const evidence = `/evidence/${body.hash}`;
     for (const path of [
       '/lots.csv',
       '/lots.xlsx',
       `/case-files/lot/${lot}`,
       evidence,
-      `/record/proofs/${body.position}`,
+      `/record/proofs/${position}`,
     ]) {
       const { status, text } = await phone.open(path);
       expect([path, status, text]).toEqual([path, 403, expect.stringContaining('is not saved on a shared phone')]);
@@ -247,7 +247,7 @@ describe('a member’s own files', () => {
   test('a voter can read what is attached to a proposal, but a trustee makes no key', async () => {
     const draft = { title: 'A roof', prose: 'See the offer.', measure: { kind: 'resolution' }, privacy: 'sealed' };
     const page = `/proposals/${await town.makes(town.oren, 'POST /proposals', draft)}`;
-    const { hash } = (await town.oren.brings('The offer', 'text/plain')).body.events[0].data;
+    const { hash } = (await town.oren.brings('The offer', 'text/plain')).body;
     await town.does(town.oren, `POST ${page}/attachments`, { hash, name: 'offer.txt' });
     await town.does(town.oren, `POST ${page}/submission`);
     await town.does(town.zara, `POST ${page}/admission`);
