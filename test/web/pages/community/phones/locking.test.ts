@@ -250,7 +250,7 @@ describe('a member’s own files', () => {
     const { hash } = (await town.oren.brings('The offer', 'text/plain')).body;
     await town.does(town.oren, `POST ${page}/attachments`, { hash, name: 'offer.txt' });
     await town.does(town.oren, `POST ${page}/submission`);
-    await town.does(town.zara, `POST ${page}/admission`);
+    await town.does(town.zara, `POST ${page}/admission`, { textRevision: 2 });
     const { rows } = await town.reads<{ rows: { key: string }[] }>(town.kim, `${page}/attachments`);
     expect((await phone.open(`${page}/attachments/${rows[0]?.key}`)).html).toBe('The offer');
     expect((await phone.open(`${page}/trustee-keys`)).text).toContain('is not saved on a shared phone');
