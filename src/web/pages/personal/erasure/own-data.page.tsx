@@ -34,10 +34,9 @@ export function OwnDataPage({ visit, entries, next }: Props) {
       <p class="when">
         <a href={visit.to('/my-page')}>{visit.words.joining.mine.back}</a>
       </p>
-      <Headline detail={words.why}>
+      <Headline detail={`${words.why} ${words.elsewhere}`}>
         <b>{words.title}</b>
       </Headline>
-      <p>{words.elsewhere}</p>
       {entries.map((entry) => (
         <Entry visit={visit} entry={entry} />
       ))}
