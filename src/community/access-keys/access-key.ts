@@ -54,7 +54,7 @@ export interface HeldKey extends AccessKey {
   /** The steward who made it, or who last took it over. */
   readonly holder: string;
   /** Set once its holder's membership has ended. */
-  readonly endsAt?: Instant;
+  readonly endsAt?: Instant | undefined;
 }
 
 type NamedKey = Pick<AccessKey, 'accessKey' | 'kind' | 'name'>;
@@ -165,7 +165,7 @@ function evolve(keys: readonly HeldKey[], { type, data, actor }: Recorded<HeldKe
     case 'AccessKeyEndScheduled':
       return change((key) => ({ ...key, endsAt: data.endsAt }));
     case 'AccessKeyTakenOver':
-      return change(({ endsAt: _, ...key }) => ({ ...key, holder: actor }));
+      return change((key) => ({ ...key, holder: actor, endsAt: undefined }));
     case 'AccessKeyRevoked':
       return keys.filter(({ accessKey }) => accessKey !== data.accessKey);
     default:

@@ -13,7 +13,8 @@ export const listAccessKeys = (
   tables: ReaderOf<typeof accessKeysView.tables>,
   recentUses?: ReadonlyMap<string, Instant>,
 ): ListedAccessKey[] =>
-  Array.from(tables.credential.scan(), ({ key: accessKey, since: _, lastUsedAt: logged, ...row }) => {
+  Array.from(tables.credential.scan(), (credential) => {
+    const { key: accessKey, since: _, lastUsedAt: logged, ...row } = credential;
     const seen = recentUses?.get(accessKey);
     const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
     return { accessKey, ...row, lastUsedAt };
