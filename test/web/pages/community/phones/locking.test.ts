@@ -229,13 +229,7 @@ describe('a member’s own files', () => {
     const own = await browserOf(town.service, kim);
     const position = await town.passes({});
     const evidence = `/evidence/${body.hash}`;
-    for (const path of [
-      '/lots.csv',
-      '/lots.xlsx',
-      `/case-files/lot/${lot}`,
-      evidence,
-      `/record/proofs/${position}`,
-    ]) {
+    for (const path of ['/lots.csv', '/lots.xlsx', `/case-files/lot/${lot}`, evidence, `/record/proofs/${position}`]) {
       const { status, text } = await phone.open(path);
       expect([path, status, text]).toEqual([path, 403, expect.stringContaining('is not saved on a shared phone')]);
       expect((await own.open(path)).status).toBe(200);
