@@ -13,11 +13,9 @@ export const listAccessKeys = (
   tables: ReaderOf<typeof accessKeysView.tables>,
   recentUses?: ReadonlyMap<string, Instant>,
 ): ListedAccessKey[] =>
-  Array.from(
-    tables.credential.scan(),
-    ({ key: accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt: logged }) => {
-      const seen = recentUses?.get(accessKey);
-      const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
-      return { accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt };
-    },
-  );
+  Array.from(tables.credential.scan(), (credential) => {
+    const { key: accessKey, since: _, lastUsedAt: logged, ...row } = credential;
+    const seen = recentUses?.get(accessKey);
+    const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
+    return { accessKey, ...row, lastUsedAt };
+  });

@@ -16,6 +16,7 @@ export const phone = {
   shared: 'Shared phone',
   names: {
     voted: 'Your ballot is cast. Pass the phone on.',
+    votedBefore: 'Your ballot is cast as you first sent it. Pass the phone on, or choose your name to change it.',
     owner: 'Owner',
     active: 'Using it now',
     unconfirmed: message<{ number: string }>('Waiting, with the number {number}'),
@@ -85,6 +86,11 @@ export const phone = {
       'It locks after ten minutes without use, or after six days for its owner. Only the owner gets alerts on it.',
     ownedBy: message<{ name: string }>('It belongs to {name}.'),
     giveUp: 'It is not my own phone',
+  },
+  ownData: {
+    title: 'Your data',
+    why: 'This phone is shared, so no file is saved on it. This page closes when the phone locks. To keep a copy, download it on a device of your own.',
+    elsewhere: 'The loads that you brought and your statements are on your page.',
   },
   wrongPins: {
     title: message<{ name: string; count: number; when: string }>(
