@@ -31,6 +31,7 @@ export {
   type AwaitedAppeal,
   type CommentTables,
 } from './deliberation/comments.queries.ts';
+export type { CommentEvent } from './deliberation/comment.ts';
 export { commentsView } from './deliberation/comments.view.ts';
 export { deliberationRegistry } from './deliberation/index.ts';
 export { diffPassages } from './deliberation/text-diff.ts';
@@ -227,6 +228,7 @@ export {
 export { sessionsRegistry } from './sessions/index.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { buildMinutes, type Minutes, type SourceEvent } from './sessions/minutes/document.ts';
+export type { MinutesEvent } from './sessions/minutes/minutes.events.ts';
 export { createSourceReader } from './sessions/minutes/minutes.inquiry.ts';
 export { findInvited, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
 export type { TermsOfVotes } from './sessions/paper/annex.ts';

@@ -83,7 +83,8 @@ export interface VisitFacts {
   readonly materialName?: ((code: string) => string | undefined) | undefined;
   /** The last log position at a time, in milliseconds since the epoch. */
   readonly positionAt: (time: number) => number;
-  readonly read: <T extends Tables>(view: View<T>, position: number | 'present') => Promise<ReaderOf<T>>;
+  /** On a page of the past, `reader` does not get the words that have been withdrawn since. */
+  readonly read: <T extends Tables>(view: View<T>, at: number | 'present', reader?: Viewer) => Promise<ReaderOf<T>>;
 }
 
 export class Visit {
@@ -264,7 +265,7 @@ export class Visit {
    * person's name, if the reader may see it.
    */
   async read<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
-    const tables = await this.facts.read(view, this.position);
+    const tables = await this.facts.read(view, this.position, this.viewer);
     if (view.name === protocolStatusView.name || view.name === materialCustodyView.name) await this.readNames();
     if (view.name !== protocolStatusView.name) return tables;
     return withNamesInTitles(

@@ -144,6 +144,8 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       viewer.person === undefined
         ? undefined
         : (await unlessLagging(this.views.read(noticesView)))?.tables.contact.get(viewer.person);
+    // The visit of a JSON route is never marked as past.
+    const isPast = facts.isPast || facts.request.query['asOf'] !== undefined;
     return new Visit({
       ...facts,
       viewer,
@@ -155,8 +157,10 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,
       positionAt: (time) => this.log.positionAt(time),
-      read: async (view, at) =>
-        (await this.views.read(view, at === 'present' ? PRESENT : { asOf: at, waitFor: at })).tables,
+      read: async (view, at, reader) => {
+        const reading = at === 'present' ? PRESENT : { asOf: at, waitFor: at, ...(isPast && { reader }) };
+        return (await this.views.read(view, reading)).tables;
+      },
     });
   }
 

@@ -58,7 +58,7 @@ describe('given a proposal in deliberation', () => {
     expect((await anybody.reads(comment, edited)).body).toMatchObject({
       text: 'The baker does.',
       texts: 2,
-      history: { rows: [{ text: 'The baker does, and he is deaf.' }, { text: 'The baker does.' }] },
+      history: { rows: [{ text: null }, { text: 'The baker does.' }] },
     });
     expect(await comments(anybody)).toMatchObject([
       { text: 'The baker does.', replyTo: null },

@@ -58,6 +58,6 @@ test('their answer to a poll is marked', async () => {
 
 test('a vote that lacks their ballot does not promise to close early', async () => {
   const text = await textAt(`/proposals/${vote}`);
-  expect(text).toContain('Somebody resigned without voting');
+  expect(text).toContain('Somebody left the community without voting');
   expect(text).not.toContain('Once everybody has');
 });

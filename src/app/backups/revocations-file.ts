@@ -3,8 +3,8 @@
 import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHARTER_STREAM } from '#community';
-import type { LogReader } from '#event-log';
-import type { Instant } from '#kernel';
+import type { LogReader, StoredEvent } from '#event-log';
+import type { Event, Instant } from '#kernel';
 
 export interface Revocation {
   /** Versions up to 2.0 did not note the community or the position. */
@@ -13,8 +13,14 @@ export interface Revocation {
   readonly at: Instant;
   readonly command: string;
   readonly actor: string;
+  readonly onBehalfOf?: string;
   readonly fields: Readonly<Record<string, unknown>>;
 }
+
+export type Repeat = Omit<Revocation, 'at'> & Partial<Pick<Revocation, 'at'>>;
+export type Log = Pick<LogReader, 'readStream' | 'readAll'>;
+export type Repeater<D> = (data: D, event: StoredEvent, log: Log) => Repeat | Repeat[];
+export type Repeaters<E extends Event> = { readonly [T in E['type']]?: Repeater<Extract<E, { type: T }>['data']> };
 
 const fileIn = (directory: string): string => join(directory, 'revoked.jsonl');
 

@@ -2,8 +2,16 @@
 import { withdrawalCode } from '#chronicle/media';
 import { contact, contactStream } from '#community';
 import type { Standing } from '#community/people/standing.service.ts';
-import { derivedId, instantOf, Rejection, SYSTEM_ACTOR } from '#kernel';
-import { KeyMissing, listErasedPeople, SealBroken, type Encrypted, type Secrets } from '#runtime';
+import { defined, derivedId, instantOf, Rejection, SYSTEM_ACTOR, WITHDRAWN } from '#kernel';
+import {
+  KeyMissing,
+  listErasedPeople,
+  mapPersonalFields,
+  personalFieldsOf,
+  SealBroken,
+  type Encrypted,
+  type Secrets,
+} from '#runtime';
 import type { SendingParts } from '../mail-runner.ts';
 import { retryWhileUnavailable } from '../retry.ts';
 import { communityOf, listDestroyed, readOwnRevocations, type Revocation } from './revocations-file.ts';
@@ -16,16 +24,15 @@ export interface RepeatingParts extends Pick<
   readonly standing: Standing;
 }
 
-/** Refusals that leave somebody in. Any other means that the backup has no such browser, key or member. */
-const LEFT_IN = ['RoleMinimum', 'NotAChronicler'];
+/** Refusals that leave somebody in, or words readable. Any other means that the backup has no such browser, key or member. */
+const LEFT_IN = ['RoleMinimum', 'NotAChronicler', 'StewardRequired', 'MayNotConvene'];
 
-/** The key of a suspension's reasons may be newer than the backup. */
-function keepIfReadable(reasons: Encrypted, secrets: Secrets): Encrypted {
+/** The text's key may be newer than the backup. */
+function openIfReadable(sealed: Encrypted, secrets: Secrets): string | undefined {
   try {
-    secrets.open(reasons);
-    return reasons;
+    return secrets.open(sealed);
   } catch (error) {
-    if (error instanceof KeyMissing || error instanceof SealBroken) return secrets.seal(SYSTEM_ACTOR, '…');
+    if (error instanceof KeyMissing || error instanceof SealBroken) return undefined;
     throw error;
   }
 }
@@ -50,8 +57,8 @@ function toCommands(revocation: Revocation, { standing, executor, secrets }: Rep
     case 'WithdrawMedium':
       return [{ ...revocation, fields: { ...fields, code: withdrawalCode(secrets, String(fields['medium'])) } }];
     case 'RepeatSuspension': {
-      const reasons = keepIfReadable(String(fields['reasons']), secrets);
-      return [{ ...revocation, fields: { ...fields, reasons } }];
+      const isReadable = openIfReadable(String(fields['reasons']), secrets) !== undefined;
+      return [isReadable ? revocation : { ...revocation, fields: { ...fields, reasons: secrets.seal(SYSTEM_ACTOR, '…') } }];
     }
     default:
       return [revocation];
@@ -59,16 +66,20 @@ function toCommands(revocation: Revocation, { standing, executor, secrets }: Rep
 }
 
 async function send(
-  { at, position, command: name, actor, fields }: Revocation,
+  { at, position, command: name, actor, onBehalfOf, fields }: Revocation,
   restoreId: string,
-  { executor, logger }: RepeatingParts,
+  { executor, logger, secrets }: RepeatingParts,
 ): Promise<void> {
   const commandId = derivedId(restoreId, JSON.stringify([at, position, name, actor, fields]));
-  const sent = { command: executor.commandNamed(name, fields), actor, commandId };
+  const sealed = executor.commandNamed(name, fields);
+  // The executor encrypts personal texts, so it needs them plain.
+  const open = (text: Encrypted) => openIfReadable(text, secrets) ?? WITHDRAWN;
+  const command = mapPersonalFields(sealed, personalFieldsOf(sealed.constructor), open);
+  const sent = { command, actor, commandId, ...defined({ onBehalfOf }) };
   await retryWhileUnavailable(() => executor.execute(sent)).catch((error: unknown) => {
     if (!(error instanceof Rejection) || error.status >= 500) throw error;
     if (!LEFT_IN.includes(error.name)) return;
-    const subject = fields['person'] ?? fields['story'] ?? fields['documentary'] ?? fields['page'];
+    const subject = ['person', 'story', 'documentary', 'page', 'comment', 'session'].map((one) => fields[one]).find(Boolean);
     logger.warn({ command: name, subject, reason: error.message }, 'this was lost, and cannot be repeated');
   });
 }

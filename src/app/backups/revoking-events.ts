@@ -17,11 +17,12 @@ import {
   type PhoneEvent,
   type SignInEvent,
 } from '#community';
-import type { EventLog, StoredEvent } from '#event-log';
+import type { StoredEvent } from '#event-log';
 import { instantOf, SYSTEM_ACTOR } from '#kernel';
 import type { CalendarAddressEvent } from '#personal/my-page';
 import { catalogue } from '#registry.ts';
-import type { Revocation } from './revocations-file.ts';
+import type { Log, Repeat, Repeater, Repeaters, Revocation } from './revocations-file.ts';
+import { WITHDRAWING } from './withdrawing-events.ts';
 
 type Known =
   | AccessKeyRevoked
@@ -41,9 +42,6 @@ type Known =
   | StoryEvent;
 
 type DataOf<T> = Extract<Known, { type: T }>['data'];
-type Repeat = Pick<Revocation, 'command' | 'actor' | 'fields'> & Partial<Pick<Revocation, 'position' | 'at'>>;
-type Log = Pick<EventLog, 'readStream' | 'readAll'>;
-type Repeater<D> = (data: D, event: StoredEvent, log: Log) => Repeat | Repeat[];
 
 /** Somebody was let back in on a new device, so nothing that they had before may work again. */
 export const SHUT_OUT = 'ShutOut';
@@ -64,7 +62,7 @@ function findReasons({ person, by }: DataOf<'MemberSuspended'>, { position }: St
     .findLast((motion) => motion.by === by[0])?.reasons;
 }
 
-const REPEATERS: { readonly [T in Known['type']]?: Repeater<DataOf<T>> } = {
+const REPEATERS: Repeaters<Known> = {
   SignedOut: ({ person, signIn }) => send('SignOut', { signIn }, person),
   TokensEnded: ({ person }) => send('EndTokens', {}, person),
   PhoneShared: ({ phone, signIn, signedInAs, pinHash, isOwner, person }) =>
@@ -119,7 +117,7 @@ const REPEATERS: { readonly [T in Known['type']]?: Repeater<DataOf<T>> } = {
 };
 
 const BY_STORED_NAME = new Map(
-  Object.entries(REPEATERS).map(([type, repeater]) => [catalogue.describe(type).wire, repeater as Repeater<unknown>]),
+  Object.entries({ ...REPEATERS, ...WITHDRAWING }).map(([type, repeater]) => [catalogue.describe(type).wire, repeater as Repeater<unknown>]),
 );
 
 export const REVOKING_EVENTS = [...BY_STORED_NAME.keys()];

@@ -97,8 +97,8 @@ export const httpProviders = [
   provide(
     Feed,
     [SendingParts],
-    ({ log, logger }) =>
-      new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
+    ({ log, executor, logger }) =>
+      new Feed(log, catalogue, executor.folds, (err) => logger.error({ err }, 'the feed lost its subscription')),
   ),
   provide(FeedReaders, [OutageWatch], (outages) => new FeedReaders(outages)),
   provide(ServiceReadiness, [SendingParts, Settings, ObligationsRunner, ClockKeeper], createReadiness),

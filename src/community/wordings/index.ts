@@ -1,2 +1,3 @@
 export * from './correction.ts';
+export * from './standing-words.ts';
 export * from './wordings.rows.ts';

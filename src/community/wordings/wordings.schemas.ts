@@ -18,5 +18,5 @@ export const wordingsOf = <C extends Columns>(
     at: 'When it was written.',
     ...columns,
   }),
-  description: `Up to ${MAX_CORRECTIONS} earlier wordings, oldest first, and then the present one. Empty unless the text was corrected.`,
+  description: `Up to ${MAX_CORRECTIONS} earlier wordings, oldest first, and then the present one. Only its author, auditors and judges get an earlier one. Empty unless the text was corrected.`,
 });

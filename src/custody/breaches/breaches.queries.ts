@@ -1,5 +1,5 @@
 // Reads reports and breaches. They are for members and auditors.
-import { defined, maySee, quantityOf, type Viewer } from '#kernel';
+import { defined, mayReadWithdrawn, maySee, quantityOf, type Viewer } from '#kernel';
 import { toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { listActiveHolders, type CommunityTables } from '#community';
 import { saleLineOf, type SalesTables } from '../trade/sales.queries.ts';
@@ -52,7 +52,9 @@ export function findBreach(sources: BreachSources, id: string): Breach | undefin
   if (!row) return undefined;
   const decrypt = (sealed: string | null) => (sealed && open(sealed)) ?? null;
   const lines = row.lines.map((line) => asSold(sources, line));
-  return { ...row, outcome: outcomeOf(row), lines, explanation: decrypt(row.explanation), reason: decrypt(row.reason) };
+  const isHidden = row.state === 'withdrawn' && !mayReadWithdrawn(viewer, [row.enteredBy]);
+  const explanation = isHidden ? null : decrypt(row.explanation);
+  return { ...row, outcome: outcomeOf(row), lines, explanation, reason: decrypt(row.reason) };
 }
 
 export function findBreachOfSale(sources: BreachSources, sale: string): Breach | undefined {

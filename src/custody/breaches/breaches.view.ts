@@ -1,6 +1,6 @@
 // The view of reports, and of the late sales that were marked as breaches without one.
 import { instantOf, type Recorded } from '#kernel';
-import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { json, oneOf, redactRows, temporal, view, type RowsOf } from '#runtime';
 import {
   idOfRule,
   type BreachCorrected,
@@ -81,6 +81,11 @@ export const breachesView = view<BreachEvent | BreachRecorded | BreachCorrected 
   name: 'breaches',
   version: 1,
   tables,
+  withoutWithdrawn: (past, present, { person }) => ({
+    breach: redactRows(past.breach, (row) =>
+      row.enteredBy !== person && present.breach.get(row.key)?.state === 'withdrawn' ? { ...row, explanation: null } : row,
+    ),
+  }),
   project: {
     BreachReported({ data: { breach, explanation = null, ...terms }, time }, rows) {
       const waiting = { state: 'waiting', answeredBy: null, settledAt: null, reason: null, sale: null } as const;

@@ -1,5 +1,6 @@
 // The events of a call for help. Only members see them, and none of them holds the code of the call's link.
-import { describeEvents, type Event, type Instant } from '#kernel';
+import { trackWords } from '#community';
+import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
 export const callStream = (id: string): string => `call-for-help-${id}`;
@@ -71,9 +72,18 @@ export type CallEvent =
     >
   | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;
 
+const keepCallWords = trackWords<CallEvent>('call-words', ({ type, data }) =>
+  type === 'CallForHelpChanged' ? [[data.call, [data.title, data.message]]] : [],
+);
+
+function withoutWithdrawn({ data: { call, title, message }, position }: Placed<OfCall & Appeal>, load: LoadState) {
+  const keep = keepCallWords(load, callStream(call), call, position);
+  return { title: keep(title), ...defined({ message: message && keep(message) }) };
+}
+
 export const callEvents = describeEvents<CallEvent>({
-  CallForHelpOpened: { wire: 'calls-for-help.call-opened.v1', visibility: 'community' },
-  CallForHelpChanged: { wire: 'calls-for-help.call-changed.v1', visibility: 'community' },
+  CallForHelpOpened: { wire: 'calls-for-help.call-opened.v1', visibility: 'community', withoutWithdrawn },
+  CallForHelpChanged: { wire: 'calls-for-help.call-changed.v1', visibility: 'community', withoutWithdrawn },
   CallForHelpEnded: { wire: 'calls-for-help.call-ended.v1', visibility: 'community' },
   HelpPledged: { wire: 'calls-for-help.help-pledged.v1', visibility: 'community' },
   PledgeArrived: { wire: 'calls-for-help.pledge-arrived.v1', visibility: 'community' },

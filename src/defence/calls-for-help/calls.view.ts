@@ -3,7 +3,7 @@ import type { CharterEvent } from '#community';
 import { isSamePlace, moveOf, type GatheringEvent, type RecordedMove } from '../gatherings/index.ts';
 import type { IncidentEvent } from '../incidents/index.ts';
 import { instantOf } from '#kernel';
-import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { json, oneOf, redactRows, temporal, view, type RowsOf } from '#runtime';
 import type { Appeal, CallEvent, Need, Occasion } from './call.events.ts';
 import type { PledgeState } from './call.ts';
 import { endAfterMove, pledgeAfterMove } from './following.ts';
@@ -77,6 +77,12 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | Chart
   name: 'calls-for-help',
   version: 4,
   tables,
+  withoutWithdrawn: (past, present, { person }) => ({
+    call: redactRows(past.call, (row) => {
+      const { title, message } = row.by === person ? row : present.call.require(row.key);
+      return { ...row, title, message };
+    }),
+  }),
   project: {
     CallForHelpOpened({ data, time }, rows) {
       const { call, occasion, subject, by } = data;

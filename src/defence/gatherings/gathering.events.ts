@@ -1,5 +1,6 @@
 // The events of a gathering. They are public, like its programme.
-import { describeEvents, type Event, type Instant } from '#kernel';
+import { trackWords, type Keep } from '#community';
+import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 
 export const gatheringStream = (id: string): string => `gathering-${id}`;
 
@@ -48,10 +49,35 @@ export type GatheringEvent =
   | Event<'AnnouncementPosted', OfGathering & { readonly announcement: string; readonly text: string }>
   | Event<'AnnouncementTakenDown', OfGathering & { readonly announcement: string }>;
 
+const keepGatheringWords = trackWords<GatheringEvent>('gathering-words', ({ type, data }) => {
+  if (type === 'AnnouncementTakenDown') return [[data.announcement, []]];
+  if (type !== 'GatheringChanged') return [];
+  return [[data.gathering, [data.title, data.description, ...data.programme.map(({ title }) => title)]]];
+});
+
+export const keepProgramme = (programme: readonly ProgrammeItem[], keep: Keep): ProgrammeItem[] =>
+  programme.map((item) => ({ ...item, title: keep(item.title) }));
+
+function withoutWithdrawn({ data, position }: Placed<OfGathering & Plan>, load: LoadState) {
+  const { gathering, title, description, programme } = data;
+  const keep = keepGatheringWords(load, gatheringStream(gathering), gathering, position);
+  return {
+    title: keep(title),
+    ...defined({ description: description && keep(description) }),
+    programme: keepProgramme(programme, keep),
+  };
+}
+
 export const gatheringEvents = describeEvents<GatheringEvent>({
-  GatheringPlanned: { wire: 'gatherings.gathering-planned.v1', visibility: 'public' },
-  GatheringChanged: { wire: 'gatherings.gathering-changed.v1', visibility: 'public' },
+  GatheringPlanned: { wire: 'gatherings.gathering-planned.v1', visibility: 'public', withoutWithdrawn },
+  GatheringChanged: { wire: 'gatherings.gathering-changed.v1', visibility: 'public', withoutWithdrawn },
   GatheringCancelled: { wire: 'gatherings.gathering-cancelled.v1', visibility: 'public' },
-  AnnouncementPosted: { wire: 'gatherings.announcement-posted.v1', visibility: 'public' },
+  AnnouncementPosted: {
+    wire: 'gatherings.announcement-posted.v1',
+    visibility: 'public',
+    withoutWithdrawn: ({ data: { gathering, announcement, text }, position }, load) => ({
+      text: keepGatheringWords(load, gatheringStream(gathering), announcement, position)(text),
+    }),
+  },
   AnnouncementTakenDown: { wire: 'gatherings.announcement-taken-down.v1', visibility: 'public' },
 });

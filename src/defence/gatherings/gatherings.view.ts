@@ -1,7 +1,7 @@
 // The view of gatherings, with their programmes and current announcements.
-import { instantOf, type Instant } from '#kernel';
-import { json, temporal, view } from '#runtime';
-import type { GatheringEvent, Plan, ProgrammeItem } from './gathering.events.ts';
+import { instantOf, WITHDRAWN, type Instant } from '#kernel';
+import { json, redactRows, temporal, view } from '#runtime';
+import { keepProgramme, type GatheringEvent, type Plan, type ProgrammeItem } from './gathering.events.ts';
 import { unsettlesHelpers } from './move.ts';
 
 export interface Announcement {
@@ -42,6 +42,21 @@ export const gatheringsView = view<GatheringEvent>()({
   name: 'gatherings',
   version: 2,
   tables,
+  withoutWithdrawn: (past, present, { person }) => ({
+    gathering: redactRows(past.gathering, (row) => {
+      if (row.by === person) return row;
+      const { title, description, programme, announcements } = present.gathering.require(row.key);
+      const keep = (text: string) => (programme.some((item) => item.title === text) ? text : WITHDRAWN);
+      const displayed = new Set(announcements.map(({ announcement }) => announcement));
+      return {
+        ...row,
+        title,
+        description,
+        programme: keepProgramme(row.programme, keep),
+        announcements: row.announcements.filter(({ announcement }) => displayed.has(announcement)),
+      };
+    }),
+  }),
   project: {
     GatheringPlanned: ({ data, actor }, rows) =>
       rows.gathering.open(data.gathering, {

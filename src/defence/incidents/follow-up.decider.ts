@@ -8,7 +8,6 @@ import type {
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
-  WithdrawIncidentNote,
 } from './incident.commands.ts';
 import { sceneOf, type ClosingNote, type IncidentEvent, type IncidentEnding } from './incident.events.ts';
 import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
@@ -34,23 +33,6 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
       if (text !== undefined && state.finding?.isAgreed) return refuse(incidentRejections.NotesEnded());
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       return accept({ type: 'IncidentNoteAdded', data: { incident, by: actor, ...defined({ text }), evidence } });
-    },
-  },
-});
-
-/** Its state has the author of each note whose words stand, by the note's log position. */
-export const noteWithdrawalDecider = decider<IncidentEvent, Readonly<Record<string, string | undefined>>>()({
-  name: 'incident-notes',
-  initial: {},
-  evolve(authors, { type, data, position }) {
-    if (type === 'IncidentNoteAdded' && data.text !== undefined) return { ...authors, [position]: data.by };
-    return type === 'IncidentNoteWithdrawn' ? { ...authors, [data.note]: undefined } : authors;
-  },
-  decide: {
-    WithdrawIncidentNote({ incident, note }: WithdrawIncidentNote, authors, { membership, actor: by }: MemberContext) {
-      if (!isMember(membership)) return refuse(incidentRejections.NoSuchIncident());
-      if (authors[note] !== by) return refuse(incidentRejections.NotYourNote());
-      return accept({ type: 'IncidentNoteWithdrawn', data: { incident, note: Number(note), by } });
     },
   },
 });

@@ -1,5 +1,6 @@
 // The events of an incident: the alarms that open or join it, its place, notes, and its closing. Only members see them.
-import { describeEvents, type Event, type Instant } from '#kernel';
+import { trackWords } from '#community';
+import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
 export const incidentStream = (incident: string): string => `incident-${incident}`;
@@ -181,6 +182,18 @@ export type IncidentEvent =
   /** An accident or a false alarm is in doubt again. Nobody is alerted. */
   | Event<'IncidentReopened', { readonly incident: string; readonly by: string }>;
 
+const keepClosingWords = trackWords<IncidentEvent>('closing-words', ({ type, data }) =>
+  type === 'IncidentClosed' || type === 'ClosingNoteCorrected'
+    ? [[data.incident, [data.cause, data.lost, data.change]]]
+    : [],
+);
+
+function withoutEarlierNote({ data, position }: Placed<ClosingNote & { readonly incident: string }>, load: LoadState) {
+  const { incident, cause, lost, change } = data;
+  const keep = keepClosingWords(load, incidentStream(incident), incident, position);
+  return { cause: keep(cause), ...defined({ lost: lost && keep(lost), change: change && keep(change) }) };
+}
+
 export const incidentEvents = describeEvents<IncidentEvent>({
   IncidentOpened: {
     wire: 'incidents.incident-opened.v1',
@@ -217,11 +230,13 @@ export const incidentEvents = describeEvents<IncidentEvent>({
     wire: 'incidents.incident-closed.v1',
     visibility: 'community',
     touches: ({ incident, scene }) => [incidentStream(incident), sceneStream(scene)],
+    withoutWithdrawn: withoutEarlierNote,
   },
   ClosingNoteCorrected: {
     wire: 'incidents.closing-note-corrected.v1',
     visibility: 'community',
     touches: ({ incident }) => [incidentStream(incident)],
+    withoutWithdrawn: withoutEarlierNote,
   },
   IncidentFindingAgreed: {
     wire: 'incidents.finding-agreed.v1',

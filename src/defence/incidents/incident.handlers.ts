@@ -7,7 +7,7 @@ import { alarmPlanDecider, emergencyNumberDecider } from './alarm-plan.decider.t
 import { EMERGENCY_NUMBER_STREAM, planStream } from './alarm-plan.ts';
 import { alarmDecider } from './alarm.decider.ts';
 import { findingDecider } from './finding.decider.ts';
-import { closeIncidentDecider, incidentNoteDecider, noteWithdrawalDecider } from './follow-up.decider.ts';
+import { closeIncidentDecider, incidentNoteDecider } from './follow-up.decider.ts';
 import {
   AddIncidentNote,
   AgreeWithFinding,
@@ -23,7 +23,6 @@ import {
   SaveAlarmPlan,
   SetEmergencyNumber,
   UnlinkTheft,
-  WithdrawIncidentNote,
 } from './incident.commands.ts';
 import {
   loadChosenScene,
@@ -84,12 +83,6 @@ export class AddIncidentNoteHandler extends DeciderHandler(incidentNoteDecider, 
     ...loadMembership(load, act),
     missing: (command.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status !== 'filed'),
   }),
-}) {}
-
-@CommandHandler(WithdrawIncidentNote)
-export class WithdrawIncidentNoteHandler extends DeciderHandler(noteWithdrawalDecider, WithdrawIncidentNote, {
-  stream: incidentStreamForCommand,
-  context: (_, load, act) => loadMembership(load, act),
 }) {}
 
 @CommandHandler(CloseIncident)

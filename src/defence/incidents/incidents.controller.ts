@@ -126,7 +126,10 @@ export class IncidentsController {
 
   @Delete(':incident/notes/:note/text')
   @ForLinkedPersons()
-  @Describes('Withdraw the words of a note', 'For its author. Its `text` becomes null, and its photos stay.')
+  @Describes(
+    'Withdraw the words of a note',
+    'For its author. Its `text` becomes null, and its photos stay. If your sabotage report quotes it, its words are withdrawn too.',
+  )
   @Rejects('NoSuchIncident', 'NotYourNote')
   withdrawNote(@Command(WithdrawIncidentNote) command: WithdrawIncidentNote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -281,7 +284,7 @@ export class IncidentsController {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
     const notes = listIncidentNotes(tables, row, { viewer, open: (sealed) => this.secrets.open(sealed) });
-    const wordings = listWordings(tables.wording, id);
+    const wordings = listWordings(tables.wording, id, viewer);
     const heaps = await this.views.read(heapsView, { asOf: position, waitFor: position });
     const thefts = listIncidentThefts(tables, heaps.tables, row).map(
       ({ lot, material, at: takenAt, taken, missing }) => ({ lot, material, at: takenAt, taken, missing }),

@@ -1,4 +1,5 @@
 // Queries on incidents and alarm plans. Only members may read them; the emergency number is public.
+import type { WordsReader } from '#community';
 import { listTheftsOfLot, type HeapTables, type Theft } from '#custody';
 import { after, maySee, type Instant, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
@@ -10,13 +11,7 @@ import { findingOf, mayReadWords, withoutSuspicion } from './standing.ts';
 export type IncidentTables = ReaderOf<typeof incidentsView.tables>;
 type RowIn<T extends keyof IncidentTables> = NonNullable<ReturnType<IncidentTables[T]['get']>>;
 
-/** Decrypts a personal text; undefined if its author's key was destroyed. */
-type Decrypt = (sealed: string) => string | undefined;
-
-export interface WordsReader {
-  readonly viewer: Viewer;
-  readonly open: Decrypt;
-}
+type Decrypt = WordsReader['open'];
 
 export type IncidentRow = RowIn<'incident'>;
 export type AlarmRow = RowIn<'alarm'>;

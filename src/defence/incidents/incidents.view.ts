@@ -1,7 +1,7 @@
 // The view of incidents with their alarms, notes and thefts, plus alarm plans and the emergency number.
-import { wordingColumns, wordingsTable } from '#community';
+import { compareWordings, wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { facts, json, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { facts, json, oneOf, redactRows, temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind, type Remainder, type Site } from './incident.events.ts';
 import { union, type IncidentState } from './incident.ts';
 import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
@@ -198,6 +198,20 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
   name: 'incidents',
   version: 10,
   tables,
+  withoutWithdrawn(past, present, viewer) {
+    const { replacementOf, wordings } = compareWordings(past.wording, present.wording, viewer);
+    return {
+      wording: wordings,
+      incident: redactRows(past.incident, (row) => {
+        const { cause, lost, change } = (row.cause !== null && replacementOf(row.key)) || row;
+        return { ...row, cause, lost, change, agreedAt: row.agreedAt ?? present.incident.require(row.key).agreedAt };
+      }),
+      note: redactRows(past.note, (row) => {
+        const { text, isWithdrawn } = row.by === viewer.person ? row : present.note.require(row.key);
+        return { ...row, text, isWithdrawn };
+      }),
+    };
+  },
   project: {
     IncidentOpened(event, rows) {
       const { data, time } = event;

@@ -92,7 +92,7 @@ export class ResponseController {
   @ForLinkedPersons()
   @Describes(
     'Correct an incident’s task',
-    'For members. It keeps its status and the person who has it. Earlier wordings are kept.',
+    'For members. It keeps its status and the person who has it. See `wordings`.',
   )
   @Rejects('MayNotRespond', 'NoSuchTask', 'TooManyCorrections')
   correct(@Command(CorrectIncidentTask) command: CorrectIncidentTask, @Acting() acting: Acting) {
@@ -140,12 +140,12 @@ export class ResponseController {
   @Answers('IncidentResponse', incidentResponse)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(responseView, at);
-    const incidents = await this.views.read(incidentsView, { asOf: position, waitFor: position });
+    const incidents = await this.views.read(incidentsView, { ...at, asOf: position, waitFor: position });
     const incident = incidentById(incidents.tables, viewer, id) ?? notFound('incident', id);
     const tasks = listIncidentTasks(tables, incident).map((task) => ({
       ...task,
       reports: listTaskReports(tables, task, incident, { viewer, open: (sealed) => this.secrets.open(sealed) }),
-      wordings: listWordings(tables.wording, task.key),
+      wordings: listWordings(tables.wording, task.key, viewer),
     }));
     return answer(position, {
       countdown: tables.countdown.get(id) ?? null,

@@ -1,5 +1,6 @@
 // The events of an incident's countdown and tasks, and of who is coming. Only members see them.
-import { describeEvents, type Event, type Instant } from '#kernel';
+import { trackWords } from '#community';
+import { describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 
@@ -86,17 +87,25 @@ export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | Respond
 
 const visibility = 'community';
 
+const keepTaskWords = trackWords<ResponseEvent>('task-words', ({ type, data }) =>
+  type === 'IncidentTaskCorrected' ? [[data.task, [data.title]]] : [],
+);
+
+const withoutWithdrawn = ({ data: { incident, task, title }, position }: Placed<OfTask>, load: LoadState) => ({
+  title: keepTaskWords(load, responseStream(incident), task, position)(title),
+});
+
 export const responseEvents = describeEvents<ResponseEvent>({
   ResponderSetOut: { wire: 'incidents.responder-set-out.v1', visibility },
   ResponderTurnedBack: { wire: 'incidents.responder-turned-back.v1', visibility },
   AlarmEscalated: { wire: 'incidents.alarm-escalated.v1', visibility },
   CountdownSet: { wire: 'incidents.countdown-set.v1', visibility },
   CountdownStopped: { wire: 'incidents.countdown-stopped.v1', visibility },
-  IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility },
-  IncidentTaskCorrected: { wire: 'incidents.task-corrected.v1', visibility },
-  IncidentTaskTaken: { wire: 'incidents.task-taken.v1', visibility },
-  IncidentTaskReported: { wire: 'incidents.task-reported.v1', visibility },
-  IncidentTaskFinished: { wire: 'incidents.task-finished.v1', visibility },
-  IncidentTaskGivenBack: { wire: 'incidents.task-given-back.v1', visibility },
-  IncidentTaskOverdue: { wire: 'incidents.task-overdue.v1', visibility },
+  IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility, withoutWithdrawn },
+  IncidentTaskCorrected: { wire: 'incidents.task-corrected.v1', visibility, withoutWithdrawn },
+  IncidentTaskTaken: { wire: 'incidents.task-taken.v1', visibility, withoutWithdrawn },
+  IncidentTaskReported: { wire: 'incidents.task-reported.v1', visibility, withoutWithdrawn },
+  IncidentTaskFinished: { wire: 'incidents.task-finished.v1', visibility, withoutWithdrawn },
+  IncidentTaskGivenBack: { wire: 'incidents.task-given-back.v1', visibility, withoutWithdrawn },
+  IncidentTaskOverdue: { wire: 'incidents.task-overdue.v1', visibility, withoutWithdrawn },
 });

@@ -1,6 +1,7 @@
 // Queries on an incident's tasks and their reports. Anybody who may see the incident may read them.
+import type { WordsReader } from '#community';
 import type { ReaderOf } from '#runtime';
-import { mayReadWords, type IncidentRow, type WordsReader } from '../incidents/index.ts';
+import { mayReadWords, type IncidentRow } from '../incidents/index.ts';
 import type { responseView } from './response.view.ts';
 
 export type ResponseTables = ReaderOf<typeof responseView.tables>;

@@ -1,7 +1,7 @@
 // The view of who is coming to each incident, and of its countdown, tasks and task reports.
-import { wordingColumns, wordingsTable } from '#community';
+import { compareWordings, wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { facts, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { facts, oneOf, redactRows, temporal, view, type RowsOf } from '#runtime';
 import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 import { responderKey, type ResponseEvent } from './response.events.ts';
 import type { TASK_STATES } from './response.ts';
@@ -66,6 +66,11 @@ export const responseView = view<ResponseEvent>()({
   name: 'incident-response',
   version: 5,
   tables,
+  withoutWithdrawn(past, present, viewer) {
+    const { replacementOf, wordings } = compareWordings(past.wording, present.wording, viewer);
+    const task = redactRows(past.task, (row) => ({ ...row, title: (replacementOf(row.key) ?? row).title }));
+    return { task, wording: wordings };
+  },
   project: {
     ResponderSetOut(event, rows) {
       const { incident, by } = event.data;

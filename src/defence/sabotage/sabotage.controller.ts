@@ -18,6 +18,7 @@ import {
   PathId,
   Reading,
   Rejects,
+  Secrets,
   Viewing,
   Views,
 } from '#http';
@@ -25,7 +26,6 @@ import { withMembersSight, type Viewer } from '#kernel';
 import { mapPage } from '#runtime';
 import { timeZoneOf } from '../day-counts/index.ts';
 import { findSabotageReport, listSabotageReports, toReportForKey } from './sabotage.queries.ts';
-import { Statements } from './statements.service.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { reportPage, reportRow, SabotageListing } from './sabotage.schemas.ts';
 import {
@@ -42,7 +42,7 @@ export class SabotageController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
-    private readonly statements: Statements,
+    private readonly secrets: Secrets,
   ) {}
 
   @Post()
@@ -74,7 +74,7 @@ export class SabotageController {
   @ForLinkedPersons()
   @Describes(
     'Correct a sabotage report',
-    'For its author. It replaces the words and the time. Witnesses, evidence and `state` stay, and members can still read the earlier wording.',
+    'For its author. It replaces the words and the time. Witnesses, evidence and `state` stay. Only you, auditors and arbiters can still read the earlier wording.',
   )
   @Rejects(
     'MayNotReport',
@@ -174,8 +174,8 @@ export class SabotageController {
     if (viewer.accessKey && filter.facility !== undefined) throw edgeRejections.AccessKeyNotAllowed({ kind: 'read' });
     const { position, tables } = await this.views.read(defenceLogView, at);
     const period = parsePeriod(filter, timeZoneOf(tables));
-    const reader = await this.statements.readerFor(viewer);
-    const page = listSabotageReports(tables, withMembersSight(viewer), reader, { ...filter, period, after: cursor });
+    const asked = { ...filter, period, after: cursor };
+    const page = listSabotageReports(tables, withMembersSight(viewer), this.secrets, asked);
     return answer(position, viewer.accessKey ? mapPage(page, toReportForKey) : page);
   }
 
@@ -192,7 +192,7 @@ export class SabotageController {
     const { position, tables } = await this.views.read(defenceLogView, at);
     return answer(
       position,
-      findSabotageReport(tables, viewer, await this.statements.readerFor(viewer), sabotage, { after: cursor, limit }) ??
+      findSabotageReport(tables, viewer, this.secrets, sabotage, { after: cursor, limit }) ??
         notFound('sabotage', sabotage),
     );
   }

@@ -13,8 +13,10 @@ import {
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
+import { WithdrawIncidentNote } from '../incidents/incident.commands.ts';
 import { incidentFold, incidentStream, loadChosenScene, loadSceneOfIncident } from '../incidents/index.ts';
 import { reportCorrectionDecider } from './correction.decider.ts';
+import { loadNoteContext, noteWithdrawalDecider } from './note-withdrawal.decider.ts';
 import { reportSabotageDecider } from './report.decider.ts';
 import {
   AddSabotageEvidence,
@@ -94,3 +96,9 @@ export class WithdrawSabotageStatementHandler extends DeciderHandler(
   WithdrawSabotageStatement,
   reportStreams,
 ) {}
+
+@CommandHandler(WithdrawIncidentNote)
+export class WithdrawIncidentNoteHandler extends DeciderHandler(noteWithdrawalDecider, WithdrawIncidentNote, {
+  stream: ({ incident }) => incidentStream(incident),
+  context: loadNoteContext,
+}) {}

@@ -4,7 +4,6 @@ import { DefenceLogModule } from '#defence/defence-log/defence-log.module.ts';
 import { sabotageRegistry } from './index.ts';
 import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
-import { Statements } from './statements.service.ts';
 
 @Module(
   featureModule({
@@ -12,7 +11,6 @@ import { Statements } from './statements.service.ts';
     registry: sabotageRegistry,
     handlers: [handlers],
     controllers: [SabotageController],
-    providers: [Statements],
   }),
 )
 export class SabotageModule {}

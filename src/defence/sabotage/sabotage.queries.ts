@@ -12,26 +12,21 @@ type RowIn<T extends keyof DefenceTables> = NonNullable<ReturnType<DefenceTables
 
 export type SabotageRow = RowIn<'sabotage'>;
 
-export interface StatementReader extends Pick<Secrets, 'open'> {
-  /** If set, reports have the words and the time that they have in these tables, whatever moment is being read. */
-  readonly present?: DefenceTables | undefined;
-}
+type StatementReader = Pick<Secrets, 'open'>;
 
 /** Returns null if there is no text, or its key was destroyed. The caller must check that the viewer may see it. */
 const decrypt = (reader: StatementReader, encrypted: string | null): string | null =>
   encrypted === null ? null : (reader.open(encrypted) ?? null);
 
 /** Decrypts the words of a report or of its witnesses, if the viewer may still read them. */
-function createWordsOpener(row: SabotageRow, viewer: Viewer, reader: StatementReader) {
-  const { agreedAt } = reader.present?.sabotage.get(row.key) ?? row;
+function createWordsOpener({ agreedAt }: SabotageRow, viewer: Viewer, reader: StatementReader) {
   return (author: string, encrypted: string | null) =>
     mayReadWords(viewer, author, agreedAt) ? decrypt(reader, encrypted) : null;
 }
 
 function withStatement(row: SabotageRow, viewer: Viewer, reader: StatementReader): SabotageRow {
-  const { statement, occurredAt, correctedAt, isWithdrawn } = reader.present?.sabotage.get(row.key) ?? row;
   const open = createWordsOpener(row, viewer, reader);
-  return { ...row, statement: open(row.reporter, statement), occurredAt, correctedAt, isWithdrawn };
+  return { ...row, statement: open(row.reporter, row.statement) };
 }
 
 /** The report of an entry in the counts by day. Undefined if the report has since been moved to another day. */
@@ -90,7 +85,7 @@ export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewe
 
 export type SabotageReport = SabotageRow & {
   readonly corroborators: Page<RowIn<'corroboration'> & { readonly isOfEarlierWording: boolean }>;
-  /** Empty unless the report was changed, and for those who read only the present wording. */
+  /** Empty unless the report was changed. */
   readonly wordings: readonly RowIn<'reportWording'>[];
 };
 
@@ -105,16 +100,15 @@ export function findSabotageReport(
   const row = tables.sabotage.get(id);
   if (!row || !maySee(viewer, sabotageVisibility(row))) return undefined;
   const open = createWordsOpener(row, viewer, reader);
-  const all = listWordings((reader.present ?? tables).reportWording, id);
+  const all = listWordings(tables.reportWording, id, viewer);
   const changedAt = all.at(-1)?.since ?? 0;
   const corroborations = tables.corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
   const corroborators = mapPage(corroborations, (one) => {
-    const { statement, isWithdrawn } = reader.present?.corroboration.get(one.key) ?? one;
     // A withdrawal gives the row a new position, but not a new time.
     const isOfEarlierWording = one.isWithdrawn ? one.at < (row.correctedAt ?? '') : one.since < changedAt;
-    return { ...one, statement: open(one.by, statement), isWithdrawn, isOfEarlierWording };
+    return { ...one, statement: open(one.by, one.statement), isOfEarlierWording };
   });
-  const wordings = reader.present ? [] : all.map((one) => ({ ...one, text: open(row.reporter, one.text) }));
+  const wordings = all.map((one) => ({ ...one, text: open(row.reporter, one.text) }));
   return { ...withStatement(row, viewer, reader), corroborators, wordings };
 }
 

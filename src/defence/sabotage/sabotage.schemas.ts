@@ -66,7 +66,7 @@ export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
     description: 'A page of the report’s corroborations.',
   },
   wordings: wordingsOf(shapes.reportWording, {
-    text: 'The statement; null for a withdrawal, or if it was erased. Only members get any wordings.',
+    text: 'The statement; null for a withdrawal, or if it was erased.',
     occurredAt: 'When the sabotage happened according to this wording, if it says.',
   }),
 });

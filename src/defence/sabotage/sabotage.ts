@@ -116,7 +116,12 @@ export const sabotageEvents = describeEvents<SabotageEvent>({
   SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: sabotageVisibility },
   SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: sabotageVisibility },
   SabotageReportCorrected: { wire: 'defence.sabotage-report-corrected.v1', visibility: sabotageVisibility },
-  SabotageStatementWithdrawn: { wire: 'defence.sabotage-statement-withdrawn.v1', visibility: sabotageVisibility },
+  SabotageStatementWithdrawn: {
+    wire: 'defence.sabotage-statement-withdrawn.v1',
+    visibility: sabotageVisibility,
+    // It is written to the incident's stream if it goes with a note.
+    touches: ({ sabotage }) => [sabotageStream(sabotage)],
+  },
   WitnessStatementWithdrawn: { wire: 'defence.witness-statement-withdrawn.v1', visibility: sabotageVisibility },
   CorroborationDeclined: { wire: 'defence.corroboration-declined.v1', visibility: ({ by }) => [{ person: by }] },
 });
@@ -198,6 +203,12 @@ export interface AddEvidenceContext extends CorroborationContext {
 /** Catches a mistyped year. */
 export const isLongAgo = (occurredAt: Instant | undefined, reportedAt: Instant): boolean =>
   occurredAt !== undefined && msOf(occurredAt) < msOf(after(reportedAt, { days: -366 }));
+
+const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').trim() ?? '';
+
+/** Whether a report's statement has all the words of a note. */
+export const isQuotedIn = (statement: string | null, note: string | null): boolean =>
+  squeeze(statement).includes(squeeze(note));
 
 export const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
   hashes.filter((_, index) => states[index]?.status !== 'filed');

@@ -2,7 +2,7 @@
 import type { CharterEvent, PartyEvent } from '#community';
 import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custody';
 import { instantOf, msOf, negated, quantityOf, subtract, type Instant, type Quantity, type Recorded } from '#kernel';
-import { view, type Row, type RowsOf } from '#runtime';
+import { redactRows, view, type Row, type RowsOf } from '#runtime';
 import { addEntry, removeEntry, setTimeZone } from '../day-counts/index.ts';
 import type { AttemptReportEvent } from './report.ts';
 import { siphoningTables, tallyKey, type Entry } from './siphoning.tables.ts';
@@ -179,6 +179,9 @@ export const siphoningView = view<SiphoningEvent>()({
   name: 'siphoning',
   version: 5,
   tables: siphoningTables,
+  withoutWithdrawn: (past, present, { person }) => ({
+    report: redactRows(past.report, (row) => (row.reporter === person || present.report.get(row.key) ? row : undefined)),
+  }),
   project: {
     CommunityFounded({ data }, rows) {
       rows.ours.open(data.community, {});

@@ -1,6 +1,7 @@
 // Events are plain typed objects. The name in code (`type`) may change, but the wire name stored in the log is fixed
 // and versioned.
 
+import type { Fold } from './decider.ts';
 import { findSimilarName } from './similar-name.ts';
 import { maySee, readsCommunity, type Viewer } from './viewer.ts';
 
@@ -49,6 +50,11 @@ export type Audience =
 /** Who may see an event type: a fixed audience, or a function of the event's data. */
 export type Visibility<Data> = 'public' | 'community' | 'officers' | ((data: Data) => readonly Audience[]);
 
+export type Placed<Data> = { readonly data: Data; readonly position: number };
+
+/** Folds a stream up to the present. */
+export type LoadState = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
+
 export interface EventDescription<Data> {
   /** `<module>.<what-happened>.v<n>`, never changed once released. */
   readonly wire: string;
@@ -61,6 +67,11 @@ export interface EventDescription<Data> {
   readonly isBookkeeping?: boolean;
   /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
+  /**
+   * For plain texts that can be withdrawn or corrected: the properties that have them, with `WITHDRAWN` in place of
+   * each text that no longer stands. The event itself stays, because programs need it to follow the later ones.
+   */
+  readonly withoutWithdrawn?: (event: Placed<Data>, load: LoadState) => Partial<Data>;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
   /** Our notes and sources. Of those who may see the event, only members, auditors and its actor read these. */

@@ -21,4 +21,5 @@ export * from './similar-name.ts';
 export * from './time-in-words.ts';
 export * from './version.ts';
 export * from './viewer.ts';
+export * from './withdrawn.ts';
 export * from './xml.ts';

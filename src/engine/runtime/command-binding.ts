@@ -1,7 +1,7 @@
 // Binds a command class to its decider, the stream it appends to, and the other state its decision needs.
 import type { Act, Decide, Decider, Event, Fold, Instant } from '#kernel';
 import type { Inquire } from './inquiries/index.ts';
-import type { KeyPurpose } from './secrets.ts';
+import type { Encrypted, KeyPurpose } from './secrets.ts';
 import type { ReaderOf, Tables, View } from './view.ts';
 
 /** Loads other state that a decision needs. The append succeeds only if the loaded state is still current. */
@@ -19,6 +19,8 @@ export interface Load {
   positionAt(instant: Instant): number;
   /** The service's secret key for a purpose, used to derive codes and salts. */
   key(purpose: KeyPurpose): Uint8Array;
+  /** Decrypts a personal text. Undefined if it was erased. */
+  open(sealed: Encrypted): string | undefined;
 }
 
 // A command class has a constructor without arguments, and properties with class-validator decorators.

@@ -191,7 +191,7 @@ export class CommandExecutor {
     const { secrets } = this;
     this.bodyKey ??= secrets.key('body-hash');
     const { name, personal, binding } = bound;
-    const holder = keyHolderOf(given, actor);
+    const holder = keyHolderOf(given, actor, secrets);
     // Hash personal texts with the person's own key first. Once that key is erased, nobody can test guesses at the
     // texts against the fingerprint in the log.
     const commandToHash =

@@ -15,7 +15,7 @@ interface DecisionBasisParts {
   readonly log: Pick<LogReader, 'positionAt'>;
   readonly cache: StreamCache;
   readonly views: Views;
-  readonly secrets: Pick<Secrets, 'key'>;
+  readonly secrets: Pick<Secrets, 'key' | 'open'>;
   readonly inquire: Inquire;
 }
 
@@ -45,6 +45,7 @@ export class DecisionBasis {
       inquire,
       positionAt: (instant: Instant) => log.positionAt(msOf(instant)),
       key: (purpose: KeyPurpose) => secrets.key(purpose),
+      open: (sealed: string) => secrets.open(sealed),
     });
   }
 

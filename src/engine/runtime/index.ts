@@ -18,6 +18,8 @@ export * from './personal.ts';
 export * from './process.ts';
 export * from './published-files.ts';
 export * from './current-audience.ts';
+export * from './map-rows.ts';
+export * from './withdrawn-words.ts';
 export * from './recorded.ts';
 export type { Rehearsal } from './rehearsal.ts';
 export * from './rejections.ts';

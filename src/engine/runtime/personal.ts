@@ -1,24 +1,45 @@
 // Marks a command's personal fields. They are encrypted before the decision, so no event, view or backup holds them as
 // plain text.
+import { Rejection } from '#kernel';
+import type { Secrets } from './secrets.ts';
+
 const marked = new WeakMap<object, string[]>();
-const subjects = new WeakMap<object, string>();
+const subjects = new WeakMap<object, PersonalOptions>();
+
+interface PersonalOptions {
+  readonly about?: string;
+  /** Uses the sender's key if that person was erased. Without it, the command is then refused. */
+  readonly orSender?: true;
+}
 
 /**
  * Marks a text property of a command as personal, so that deciders and events only get the `Encrypted` text. The
  * sender's key is used, unless `about` names a property that holds another person's id.
  */
-export function Personal({ about }: { readonly about?: string } = {}): PropertyDecorator {
+export function Personal(options: PersonalOptions = {}): PropertyDecorator {
   return (prototype, property) => {
     if (typeof property !== 'string') throw new TypeError('a personal field has a name');
     marked.set(prototype, [...(marked.get(prototype) ?? []), property]);
-    if (about !== undefined) subjects.set(prototype, about);
+    if (options.about !== undefined) subjects.set(prototype, options);
   };
 }
 
+function isErased(person: string, secrets: Pick<Secrets, 'mark'>): boolean {
+  try {
+    secrets.mark(person, '');
+    return false;
+  } catch (error) {
+    if (error instanceof Rejection && error.name === 'KeyDestroyed') return true;
+    throw error;
+  }
+}
+
 /** The person whose key encrypts a command's personal texts. */
-export function keyHolderOf(command: object, actor: string): string {
-  const about = subjects.get(Object.getPrototypeOf(command) as object);
-  return about === undefined ? actor : String(Reflect.get(command, about));
+export function keyHolderOf(command: object, actor: string, secrets: Pick<Secrets, 'mark'>): string {
+  const { about, orSender } = subjects.get(Object.getPrototypeOf(command) as object) ?? {};
+  if (about === undefined) return actor;
+  const person = String(Reflect.get(command, about));
+  return orSender && isErased(person, secrets) ? actor : person;
 }
 
 /** Names of the personal fields of a command class, inherited ones included. */

@@ -104,7 +104,7 @@ export class CommentController {
 
   @Put(':comment')
   @ForLinkedPersons()
-  @Describes('Edit your comment', 'Earlier versions stay readable.')
+  @Describes('Edit your comment', 'Only you, auditors and arbiters can still read the earlier versions.')
   @Rejects('NoSuchComment', 'NotTheAuthor', 'MembersOnly', 'CommentIsWithdrawn', 'CommentIsHidden')
   edit(@Command(EditComment) command: EditComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

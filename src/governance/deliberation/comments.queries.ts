@@ -1,6 +1,6 @@
 // Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
-// cannot reveal a comment that was later hidden or withdrawn.
-import { maySee, type Audience, type Instant, type Viewer } from '#kernel';
+// cannot reveal a comment that was later hidden, withdrawn or edited.
+import { mayReadWithdrawn, maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import {
   mapPage,
   readVisiblePage,
@@ -57,6 +57,12 @@ function mayReadText(read: CommentsRead, row: CommentRow): boolean {
   return HIDDEN_COMMENT_STATES.includes(state) ? maySee(viewer, restrictedAudienceOf(row)) : true;
 }
 
+/** The comment with the version of its text that the viewer may read. */
+function withReadableVersion({ now, viewer }: CommentsRead, row: CommentRow): CommentRow {
+  const { text, texts, editedAt } = (!mayReadWithdrawn(viewer, [row.author]) && now.comment.get(row.key)) || row;
+  return { ...row, text, texts, editedAt };
+}
+
 function decryptComment(read: CommentsRead, row: CommentRow): CommentShown {
   const { secrets, viewer } = read;
   const appeal =
@@ -69,10 +75,10 @@ export function listComments(read: CommentsRead, proposal: string, page: Request
   const visible = readVisiblePage(read.viewer, audienceOf, (later) =>
     read.asked.comment.list({ where: { proposal }, ...toPageOptions(page, later) }),
   );
-  return mapPage(visible, (row) => decryptComment(read, row));
+  return mapPage(visible, (row) => decryptComment(read, withReadableVersion(read, row)));
 }
 
-/** Finds a comment with its earlier versions. `page` says which page of versions to return. */
+/** Finds a comment with its versions, of which most people read only the present one. `page` says which page of versions to return. */
 export function findCommentWithHistory(
   read: CommentsRead,
   proposal: string,
@@ -82,11 +88,13 @@ export function findCommentWithHistory(
   const { asked, viewer, secrets } = read;
   const row = asked.comment.get(comment);
   if (!row || row.proposal !== proposal || !maySee(viewer, audienceOf(row))) return undefined;
-  const may = mayReadText(read, row);
+  const shown = withReadableVersion(read, row);
+  const mayRead = ({ key }: CommentTextRow): boolean =>
+    mayReadText(read, row) && (key === `${comment}.${shown.texts}` || mayReadWithdrawn(viewer, [row.author]));
   const texts = asked.commentText.list({ where: { comment }, ...toPageOptions(page) });
   return {
-    ...decryptComment(read, row),
-    history: mapPage(texts, (one) => ({ ...one, text: may ? (secrets.open(one.text) ?? null) : null })),
+    ...decryptComment(read, shown),
+    history: mapPage(texts, (one) => ({ ...one, text: mayRead(one) ? (secrets.open(one.text) ?? null) : null })),
   };
 }
 

@@ -73,7 +73,7 @@ export class DisputeController {
   @Describes(
     'Correct your dispute',
     'You can change the number affected and your reasons until an arbiter gives an opinion. ' +
-      'The irregularity and remedy are fixed, because others may have joined. Earlier wordings are kept.',
+      'The irregularity and remedy are fixed, because others may have joined. See `wordings`.',
   )
   @Rejects(
     'NoSuchDispute',
@@ -99,7 +99,7 @@ export class DisputeController {
   @ForLinkedPersons()
   @Describes(
     'Correct your answer in a dispute',
-    'Possible until an arbiter gives an opinion. Earlier wordings are kept.',
+    'Possible until an arbiter gives an opinion. See `wordings`.',
   )
   @Rejects('NoSuchDispute', 'NoAnswerToCorrect', 'DisputeSettled', 'HeardAlready', 'TooManyCorrections')
   correctSide(@Command(CorrectDisputeAnswer) command: CorrectDisputeAnswer, @Acting() acting: Acting) {
@@ -142,7 +142,8 @@ export class DisputeController {
   ) {
     await this.assertProposalVisible(proposal, at, viewer);
     const { position, tables } = await this.views.read(disputesView, at);
-    return answer(position, listDisputes(tables, this.secrets, proposal, toListOptions(paging)));
+    const reader = { viewer, open: (sealed: string) => this.secrets.open(sealed) };
+    return answer(position, listDisputes(tables, reader, proposal, toListOptions(paging)));
   }
 
   @Get(':dispute')
@@ -158,7 +159,8 @@ export class DisputeController {
   ) {
     await this.assertProposalVisible(proposal, at, viewer);
     const { position, tables } = await this.views.read(disputesView, at);
-    return answer(position, findDispute(tables, this.secrets, proposal, dispute) ?? notFound('dispute', dispute));
+    const reader = { viewer, open: (sealed: string) => this.secrets.open(sealed) };
+    return answer(position, findDispute(tables, reader, proposal, dispute) ?? notFound('dispute', dispute));
   }
 
   private async assertProposalVisible(proposal: string, at: Reading, viewer: Viewer): Promise<void> {

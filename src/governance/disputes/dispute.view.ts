@@ -1,5 +1,5 @@
 // The view of disputes about votes: their claims, arbiters, opinions and outcomes.
-import { listPersonalWordings, wordingColumns, wordingsTable } from '#community';
+import { compareWordings, listPersonalWordings, wordingColumns, wordingsTable, type WordsReader } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import {
   facts,
@@ -13,8 +13,8 @@ import {
   type Read,
   type ReaderOf,
   type RowsOf,
-  type Secrets,
   type TableReader,
+  redactRows,
 } from '#runtime';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import type { DisputeEvent, Finding, DrawPool, Irregularity, RecountOnRecord, Remedy } from './dispute.events.ts';
@@ -94,6 +94,12 @@ type EventOf<T> = Recorded<Extract<DisputeEvent, { type: T }>>;
 /** Each person answers a dispute at most once. */
 const answerKey = (dispute: string, by: string): string => `${dispute}/${by}`;
 
+/** Those who were drawn to judge a claim or an answer. */
+function judgesOf({ dispute }: ReaderOf<typeof tables>, text: string): readonly string[] {
+  const row = dispute.get(text.replace(/\/.*/, ''));
+  return (row?.heardIn ? dispute.get(row.heardIn) : row)?.lot?.arbiters ?? [];
+}
+
 function addClaimWording(
   { type, data, time }: EventOf<'DisputeOpened' | 'DisputeJoined' | 'DisputeCorrected'>,
   rows: Rows,
@@ -125,6 +131,20 @@ export const disputesView = view<DisputeEvent>()({
   name: 'disputes',
   version: 10,
   tables,
+  withoutWithdrawn(past, present, viewer) {
+    const { replacementOf, wordings } = compareWordings(past.wording, present.wording, viewer, (text) =>
+      judgesOf(present, text),
+    );
+    const dispute = redactRows(past.dispute, (row) => ({
+      ...row,
+      reasons: replacementOf(row.key)?.text ?? row.reasons,
+      answers: row.answers.map((one) => ({
+        ...one,
+        statement: replacementOf(answerKey(row.key, one.by))?.text ?? one.statement,
+      })),
+    }));
+    return { dispute, wording: wordings };
+  },
   project: {
     DisputeOpened(event, rows) {
       const { data, time } = event;
@@ -242,15 +262,10 @@ function hearingTimesOf({ dispute }: DisputeTables, { key, until }: Pick<Dispute
 }
 
 /** The wordings of a corrected claim or answer, decrypted, without those that their author took back for good. */
-export function listDisputeWordings({ wording }: DisputeTables, secrets: Pick<Secrets, 'open'>, of: string) {
-  const all = listPersonalWordings(wording, of, (sealed) => secrets.open(sealed));
-  const kept = all.slice(
-    Math.max(
-      0,
-      all.findLastIndex(({ hidesEarlier }) => hidesEarlier),
-    ),
-  );
-  return kept.length > 1 ? kept : [];
+export function listDisputeWordings(disputes: DisputeTables, reader: WordsReader, of: string) {
+  const all = listPersonalWordings(disputes.wording, of, reader, judgesOf(disputes, of));
+  const first = all.findLastIndex(({ hidesEarlier }) => hidesEarlier);
+  return all.at(-1)?.hidesEarlier ? [] : all.slice(Math.max(0, first));
 }
 
 interface WithWordings {
@@ -264,15 +279,15 @@ export type DisputeShown = Omit<DisputeRow, 'reasons' | 'answers'> &
   HearingTimes &
   WithWordings & { readonly reasons: string | null; readonly answers: readonly AnswerShown[] };
 
-const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
+const decryptDispute = (row: DisputeRow, tables: DisputeTables, reader: WordsReader): DisputeShown => ({
   ...row,
   ...hearingTimesOf(tables, row),
-  reasons: secrets.open(row.reasons) ?? null,
-  wordings: listDisputeWordings(tables, secrets, row.key),
+  reasons: reader.open(row.reasons) ?? null,
+  wordings: listDisputeWordings(tables, reader, row.key),
   answers: row.answers.map((one) => ({
     ...one,
-    statement: secrets.open(one.statement) ?? null,
-    wordings: listDisputeWordings(tables, secrets, answerKey(row.key, one.by)),
+    statement: reader.open(one.statement) ?? null,
+    wordings: listDisputeWordings(tables, reader, answerKey(row.key, one.by)),
   })),
 });
 
@@ -283,23 +298,23 @@ export const listUnheardIn = ({ named, answers }: Pick<DisputeRow | DisputeShown
 /** Lists the disputes about a proposal's votes, newest first. */
 export function listDisputes(
   tables: DisputeTables,
-  secrets: Pick<Secrets, 'open'>,
+  reader: WordsReader,
   proposal: string,
   page: { readonly after?: string; readonly limit?: number },
 ): Page<DisputeShown> {
   return mapPage(tables.dispute.list({ where: { proposal }, order: 'newest', ...page }), (row) =>
-    decryptDispute(row, tables, secrets),
+    decryptDispute(row, tables, reader),
   );
 }
 
 export function findDispute(
   tables: DisputeTables,
-  secrets: Pick<Secrets, 'open'>,
+  reader: WordsReader,
   proposal: string,
   id: string,
 ): DisputeShown | undefined {
   const row = tables.dispute.get(id);
-  return row?.proposal === proposal ? decryptDispute(row, tables, secrets) : undefined;
+  return row?.proposal === proposal ? decryptDispute(row, tables, reader) : undefined;
 }
 
 /** Whether the person is an arbiter of this dispute and has given no opinion yet, or none after `since`. */

@@ -8,6 +8,7 @@ import { instantOf, maySee, type Viewer } from '#kernel';
 import type { Language } from '#messages';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import type { Minutes } from './minutes/document.ts';
+import { withWordsOf } from './minutes/earlier-words.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { findInvited, listAgendaTitles } from './minutes/minutes.queries.ts';
 import type { TermsOfVotes } from './paper/annex.ts';
@@ -46,11 +47,12 @@ export class SessionDocuments {
     const asking = { by: viewer.person ?? NOBODY, asOf: position };
     const readAt = createPositionTimeLookup(this.log)(position);
     const counted: CountedMinutes[] = [];
+    const { tables } = await this.views.read(sessionsView, { asOf: position, waitFor: position, reader: viewer });
     for (const minutes of await this.inquiries.answer(minutesInquiry, { sessions }, asking)) {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
       const lapsed = minutes.uncounted.length > 0 ? await this.readLapsed(minutes.text.session, position, readAt) : [];
-      counted.push({ ...minutes, readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
+      counted.push({ ...withWordsOf(tables, minutes), readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
     }
     return counted;
   }

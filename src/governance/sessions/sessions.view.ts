@@ -6,6 +6,7 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { TableVoteEvent } from '../proposal-state/table-vote.ts';
 import { presenceKey } from '../voting/presence.rows.ts';
 import { evolveAttendee, INITIAL_ATTENDEE, type AttendeeEvent } from './minutes/attendee.ts';
+import { withoutEarlierWords } from './minutes/earlier-words.ts';
 import type { MinutesEvent } from './minutes/minutes.events.ts';
 import { minutesProjection, minutesTables, textProjection } from './minutes/minutes.rows.ts';
 import { taskProjection } from './minutes/tasks.rows.ts';
@@ -74,6 +75,7 @@ export const sessionsView = view<
   version: 15,
   tables,
   parts: [textProjection, minutesProjection, taskProjection],
+  withoutWithdrawn: withoutEarlierWords,
   project: {
     SessionConvened({ data, time }, rows) {
       const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows, secretary } = data;

@@ -43,9 +43,13 @@ export function deriveFindings(
   subject: Subject,
   stated: StatedFacts,
 ): Findings {
-  const cut = (stated.view === 'limited' && stated.cut) || [];
-  const decoded = cut.map((one) => ({ ...one, ...catalogue.decode(one.type, one.data) }));
-  const entries = cut.length === 0 ? proven : [...proven, ...decoded].toSorted((a, b) => a.position - b.position);
+  // A member's file proves everything but the entries whose words can be withdrawn.
+  const cut = (stated.cut ?? []).flatMap((one) => {
+    const event = catalogue.decode(one.type, one.data);
+    const mayBeCut = event && (stated.view === 'limited' || catalogue.describe(event.type).withoutWithdrawn);
+    return mayBeCut ? { ...one, ...event } : [];
+  });
+  const entries = cut.length === 0 ? proven : [...proven, ...cut].toSorted((a, b) => a.position - b.position);
   const log = logFromEvents(catalogue, entries);
   function deriveFindingsAbout({ kind, id }: Subject): Findings {
     switch (kind) {

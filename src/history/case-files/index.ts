@@ -16,6 +16,7 @@ export * from './rejections.ts';
 export type { RulingFound } from './rulings.ts';
 export { FILE_KINDS, type FileKind, type Subject } from './subject.ts';
 export type { VoteFound } from './vote.ts';
+export * from './withdrawn.ts';
 
 export const caseFilesRegistry: Registered = {
   inquiries: [caseFileEntries, smallCaseFileEntries, caseFileRoster, caseFileCheck],

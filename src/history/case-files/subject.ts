@@ -38,7 +38,7 @@ export interface StatedFacts {
   readonly offered?: Quantity;
   /** The same for each disputed handover in a lot's file, by the id of its transfer. */
   readonly offers?: Readonly<Record<string, Quantity>>;
-  /** The entries that have something internal, without that and under their wire names. So they cannot be proven. */
+  /** The entries that have something internal or withdrawn, without that and under their wire names. So they cannot be proven. */
   readonly cut?: readonly Recorded[];
   /** How many members the community had when a meeting began. */
   readonly members?: number;

@@ -124,7 +124,7 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Correct your complaint or statement in a case',
-    'Possible until a judge gives an opinion. Earlier wordings are kept.',
+    'Possible until a judge gives an opinion. See `wordings`.',
   )
   @Rejects(...NOT_OPEN, 'NotInTheCase', 'NotYourStatement', 'HeardAlready', 'TooManyCorrections')
   correct(@Command(CorrectCaseStatement) command: CorrectCaseStatement, @Acting() acting: Acting) {
@@ -197,7 +197,7 @@ export class CasesController {
     const row = caseById(tables, viewer, id) ?? notFound('case', id);
     return answer(position, {
       ...row,
-      statements: listCaseStatements(tables, row, (sealed) => this.secrets.open(sealed)),
+      statements: listCaseStatements(tables, row, { viewer, open: (sealed) => this.secrets.open(sealed) }),
     });
   }
 

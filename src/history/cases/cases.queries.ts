@@ -1,5 +1,5 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
-import { listPersonalWordings } from '#community';
+import { listPersonalWordings, type WordsReader } from '#community';
 import { membersAnd } from '#custody';
 import { maySee, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type ReaderOf, type RequestedPage } from '#runtime';
@@ -45,17 +45,13 @@ export const listLeftOutOfDraw = (tables: CaseTables, subject: string): string[]
   ]);
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
-export const listCaseStatements = (
-  tables: CaseTables,
-  { key }: CaseRow,
-  open: (sealed: string) => string | undefined,
-): StatementRow[] =>
+export const listCaseStatements = (tables: CaseTables, { key, judges }: CaseRow, reader: WordsReader): StatementRow[] =>
   [...tables.statement.scan({ case: key })]
     .toSorted((a, b) => Number(a.key) - Number(b.key))
     .map((row) => ({
       ...row,
-      statement: open(row.statement) ?? null,
-      wordings: listPersonalWordings(tables.wording, row.key, open),
+      statement: reader.open(row.statement) ?? null,
+      wordings: listPersonalWordings(tables.wording, row.key, reader, judges ?? []),
     }));
 
 export const isAttachedToCase = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>

@@ -1,9 +1,9 @@
 // The view of cases, with their statements, judges and outcomes.
-import { wordingColumns, wordingsTable } from '#community';
+import { compareWordings, wordingColumns, wordingsTable } from '#community';
 import type { CaseEvent, RemedyEvent, SubjectKind } from '#custody';
 import type { Finding, JudgeRole } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import { json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { json, nullable, oneOf, redactRows, temporal, view, type RowsOf } from '#runtime';
 import { heardAfter, type CaseState } from './case.ts';
 
 export interface CaseOpinion {
@@ -75,6 +75,14 @@ export const casesView = view<CaseEvent | RemedyEvent>()({
   name: 'cases',
   version: 8,
   tables,
+  withoutWithdrawn(past, present, viewer) {
+    const judgesOf = (statement: string) => present.case.require(present.statement.require(statement).case).judges ?? [];
+    const { replacementOf, wordings } = compareWordings(past.wording, present.wording, viewer, judgesOf);
+    return {
+      wording: wordings,
+      statement: redactRows(past.statement, (row) => ({ ...row, statement: replacementOf(row.key)?.text ?? row.statement })),
+    };
+  },
   project: {
     CaseOpened(event, rows) {
       const { about, subject, lot = null, material, parties, party, by, until, acted = [], named = [] } = event.data;

@@ -23,7 +23,7 @@ import {
   waitForLogPosition,
 } from '#http';
 import { EventCatalogue, maySee, type Viewer } from '#kernel';
-import { currentAudienceOf, toRecordedEvent } from '#runtime';
+import { CommandExecutor, currentAudienceOf, redactEvent, toRecordedEvent } from '#runtime';
 import { Doc } from '#validation';
 import { formatPublicKey } from './note.ts';
 import { Proofs } from './proofs.service.ts';
@@ -62,6 +62,7 @@ export class ProofsController {
     private readonly proofs: Proofs,
     private readonly log: LogReader,
     private readonly catalogue: EventCatalogue,
+    private readonly executor: CommandExecutor,
     private readonly disclosures: Disclosures,
   ) {}
 
@@ -113,8 +114,8 @@ export class ProofsController {
   @Public()
   @Describes(
     'Get proof that an entry is in the log',
-    'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key ' +
-      'is proven without its contents. You must be allowed to see the entry.',
+    'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key, ' +
+      'or words that you may no longer read, is proven without its contents. You must be allowed to see the entry.',
   )
   @Answers(text(), 'one', { mediaType: 'text/plain' })
   @Rejects('CommunityNotFounded')
@@ -131,11 +132,8 @@ export class ProofsController {
     const audience = currentAudienceOf(this.catalogue, this.log, event);
     if (!maySee(viewer, audience)) notFound('entry', asked);
 
-    const proof = await this.proofs.proveEntry(
-      position,
-      size,
-      this.catalogue.visibleDataOf(event, viewer) === event.data ? 'shown' : 'hidden',
-    );
+    const data = this.catalogue.visibleDataOf(redactEvent(this.catalogue, this.executor.folds, event, viewer), viewer);
+    const proof = await this.proofs.proveEntry(position, size, data === event.data ? 'shown' : 'hidden');
     if (!maySee({ ...viewer, roles: [] }, audience)) await this.disclosures.record(viewer, 'log');
     void reply.header('content-disposition', `attachment; filename="entry-${position}.tlog-proof"`);
     return answer(size, proof, PLAIN);

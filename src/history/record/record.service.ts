@@ -3,7 +3,7 @@
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
 import { defined, EventCatalogue, isUuid, maySee, type Recorded, type Viewer } from '#kernel';
-import { currentAudienceOf, toRecordedEvent } from '#runtime';
+import { CommandExecutor, currentAudienceOf, redactEvent, toRecordedEvent } from '#runtime';
 import {
   findBallotRuns,
   findNextEntryPosition,
@@ -32,6 +32,7 @@ export class RecordReader {
     private readonly log: LogReader,
     private readonly catalogue: EventCatalogue,
     private readonly disclosures: LogDisclosures,
+    private readonly executor: CommandExecutor,
   ) {}
 
   async readPage(viewer: Viewer, asked: RecordQuery): Promise<RecordPage> {
@@ -72,6 +73,8 @@ export class RecordReader {
       .filter(({ audience }) => maySee(viewer, audience));
     const outOfOffice = { ...viewer, roles: [] };
     if (events.some(({ audience }) => !maySee(outOfOffice, audience))) await this.disclosures.record(viewer, 'log');
-    return events.map(({ event }) => ({ ...event, data: catalogue.visibleDataOf(event, viewer) }));
+    return events
+      .map(({ event }) => redactEvent(catalogue, this.executor.folds, event, viewer))
+      .map((event) => ({ ...event, data: catalogue.visibleDataOf(event, viewer) }));
   }
 }

@@ -24,6 +24,7 @@ import { EventCatalogue } from '#kernel';
 import { recordView } from '#history/record';
 import { broughtView, paydaysView, scanOwnStatements } from '#custody';
 import { OWN_STATEMENT } from '#custody/paydays/paydays.schemas.ts';
+import { CommandExecutor } from '#runtime';
 import { writeOwnData, type OwnData, type OwnEntry, type OwnLoad } from './own-data.ts';
 
 /** Somebody with more acts than this has a large file, of about 3 MB. */
@@ -67,6 +68,7 @@ export class OwnDataController {
     private readonly views: Views,
     private readonly log: LogReader,
     private readonly catalogue: EventCatalogue,
+    private readonly executor: CommandExecutor,
     private readonly secrets: Secrets,
     private readonly downloads: Downloads,
   ) {}
@@ -81,6 +83,7 @@ export class OwnDataController {
   @Rejects('TooManyDownloads')
   async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
     const { views, log, catalogue, secrets } = this;
+    const { folds } = this.executor;
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
     const then = { asOf: position, waitFor: position };
     const { tables: people } = await views.read(communityView, then);
@@ -95,7 +98,7 @@ export class OwnDataController {
     if (isWanted && acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
       await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
     const pieces = isWanted
-      ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, record, brought, statements, position })
+      ? writeOwnData(viewer, name, { log, catalogue, folds, secrets, acts, record, brought, statements, position })
       : [];
     // Once the headers are out, Fastify only breaks off the connection.
     const file = Readable.from(pieces, { objectMode: false }).on('error', (err) =>

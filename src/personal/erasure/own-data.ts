@@ -4,7 +4,16 @@ import type { broughtView, LoadRow, OwnStatement } from '#custody';
 import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
 import type { BallotEvent } from '#governance';
 import { instantOf, maySee, type Event, type EventCatalogue, type Instant } from '#kernel';
-import { currentAudienceOf, nextStep, SealBroken, toRecordedEvent, type ReaderOf, type Secrets } from '#runtime';
+import {
+  currentAudienceOf,
+  nextStep,
+  redactEvent,
+  SealBroken,
+  toRecordedEvent,
+  type Folds,
+  type ReaderOf,
+  type Secrets,
+} from '#runtime';
 import { REACHES, type RecordTables } from '#history/record';
 
 export interface OwnEntry {
@@ -28,6 +37,7 @@ export interface OwnData {
 interface Sources {
   readonly log: Pick<LogReader, 'readAll' | 'readStream'>;
   readonly catalogue: EventCatalogue;
+  readonly folds: Folds;
   readonly secrets: Pick<Secrets, 'open'>;
   readonly acts: ReaderOf<typeof actsView.tables>;
   readonly record: RecordTables;
@@ -58,7 +68,7 @@ const isOwnBallot = ({ type, data }: Event, person: string): boolean =>
   (type === 'BallotCast' || type === 'BallotWithdrawn') && (data as BallotEvent['data']).voter === person;
 
 function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
-  const { catalogue, log } = sources;
+  const { catalogue, folds, log } = sources;
   const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
   // Check visibility as if the viewer had no roles. If the export included events that only officers may see, each
@@ -66,7 +76,8 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   const isShown =
     isOwnBallot(event, viewer.person) || maySee({ ...viewer, roles: [] }, currentAudienceOf(catalogue, log, event));
   if (!isShown && event.actor !== viewer.person) return undefined;
-  const fields = Object.entries(catalogue.visibleDataOf(event, viewer) as object).flatMap(
+  const redacted = redactEvent(catalogue, folds, event, { ...viewer, roles: [] });
+  const fields = Object.entries(catalogue.visibleDataOf(redacted, viewer) as object).flatMap(
     ([name, value]: [string, unknown]) => {
       const text = decryptOwnText(viewer.person, value, sources);
       return text !== undefined || isShown ? [[name, text ?? value] as const] : [];

@@ -48,7 +48,7 @@ export class CalendarController {
   async calendar(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position: asOf, tables } = await this.views.read(communityView, at);
     const community = readCommunity(tables) ?? notFound('community', 'self');
-    const same = { asOf, waitFor: asOf };
+    const same = { ...at, asOf, waitFor: asOf };
     const [governance, sessions, mandates, gatherings] = await Promise.all([
       this.views.read(protocolStatusView, same),
       this.views.read(sessionsView, same),

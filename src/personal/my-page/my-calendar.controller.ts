@@ -167,7 +167,7 @@ export class MyCalendarController {
 
   private async buildCalendarAnswer(viewer: Somebody, at: Reading): Promise<Answer> {
     const { position, tables: community } = await this.views.read(communityView, at);
-    const same = { asOf: position, waitFor: position };
+    const same = { ...at, asOf: position, waitFor: position };
     const [governance, custody, sessions, mandates, gatherings] = await Promise.all([
       this.views.read(protocolStatusView, same),
       this.views.read(materialCustodyView, same),

@@ -54,7 +54,7 @@ export class MyPageController {
   @Answers('MyPage', page)
   async mine(@Reading() at: Reading, @Viewing() viewer: Somebody, @Req() request: FastifyRequest) {
     const { position, tables: community } = await this.views.read(communityView, at);
-    const same = { asOf: position, waitFor: position };
+    const same = { ...at, asOf: position, waitFor: position };
     const [
       acts,
       governance,

@@ -21,12 +21,13 @@ interface Props<W> {
   readonly show: (wording: W) => ComponentChildren;
 }
 
-/** Says who last corrected a text, and unfolds to its earlier wordings, newest first. */
+/** Says who last corrected a text, and unfolds to those earlier wordings that the reader may see, newest first. */
 export function Corrected<W extends Wording>({ visit, wordings, show }: Props<W>) {
   const { corrected: words } = visit.words.form;
   const [present, ...earlier] = wordings.toReversed();
   if (!present) return null;
   const signed = ({ by, at }: W) => ({ name: visit.name(by), when: visit.say.dayAndTime(at) });
+  if (earlier.length === 0) return <p class="soft small">{words.by(signed(present))}</p>;
   return (
     <details class="corrected">
       <summary>{words.by(signed(present))}</summary>

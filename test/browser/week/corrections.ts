@@ -43,7 +43,8 @@ async function correctTaskAndClosingNote({ zara, mara }: Group): Promise<void> {
 
   await mara.reload();
   await sees(mara, 'Closed by Zara');
-  await readsHistory(mara, 'Zara', 'Zara', 'A split hose.');
+  await sees(mara, 'Corrected by Zara on');
+  await readsHistory(zara, 'Zara', 'Zara', 'A split hose.');
 }
 
 async function correctStatement({ zara, oren }: Group): Promise<void> {
@@ -59,7 +60,8 @@ async function correctStatement({ zara, oren }: Group): Promise<void> {
 
   await oren.goto(zara.url());
   await sees(oren, 'A third of it is concrete.');
-  await readsHistory(oren, 'Zara', 'Zara', 'Half of it is concrete.');
+  expect(await oren.getByText('Half of it is concrete.').count()).toBe(0);
+  await readsHistory(zara, 'Zara', 'Zara', 'Half of it is concrete.');
   expect(await oren.getByRole('link', { name: CORRECT }).count()).toBe(0);
 }
 

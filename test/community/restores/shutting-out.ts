@@ -257,4 +257,55 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
       isOpen: () => shows(stage, town.anybody, path, 'Quim'),
     };
   },
+
+  async 'comments that were withdrawn, edited or hidden'(stage) {
+    const { zara, oren, iva, makes, does } = stage.town;
+    const proposal = await makes(iva, 'POST /proposals', { title: 'Tea', prose: 'Hot.', measure: { kind: 'resolution' } });
+    const path = `/proposals/${proposal}/comments`;
+    await does(iva, `POST /proposals/${proposal}/submission`);
+    const comment = async () => `${path}/${await makes(oren, `POST ${path}`, { text: 'Rui steals.' })}`;
+    const [withdrawn, edited, hidden] = [await comment(), await comment(), await comment()];
+    const reader = await stage.town.member('Sol');
+    return {
+      async shut() {
+        await does(oren, `DELETE ${withdrawn}`);
+        await does(oren, `PUT ${edited}`, { text: 'Tea is missing.' });
+        await does(zara, `POST ${hidden}/hiding`, { reason: 'It accuses somebody.' });
+      },
+      isOpen: () => shows(stage, reader, path, 'Rui'),
+    };
+  },
+
+  async 'words about an incident that were withdrawn or corrected'(stage) {
+    const { zara, oren, makes, does } = stage.town;
+    const report = await makes(oren, 'POST /sabotage', { newPlace: 'Weir', statement: 'Teo cut it.' });
+    await stage.passes({});
+    const [{ key } = { key: '' }] = (await does(oren, 'GET /incidents')).body['rows'] as { key: string }[];
+    const path = `/incidents/${key}`;
+    const { position } = (await does(oren, `POST ${path}/notes`, { text: 'Teo has a saw.' })).body;
+    await does(oren, `POST ${path}/closure`, { cause: 'Teo.' });
+    return {
+      async shut() {
+        await does(oren, `DELETE ${path}/notes/${String(position)}/text`);
+        await does(oren, `DELETE /sabotage/${report}/statement`);
+        await does(oren, `PUT ${path}/closure`, { cause: 'Unknown.' });
+      },
+      isOpen: async () => (await shows(stage, zara, path, 'Teo')) || shows(stage, zara, `/sabotage/${report}`, 'Teo'),
+    };
+  },
+
+  async 'corrected minutes'(stage) {
+    const { zara, oren, makes, does } = stage.town;
+    const path = `/sessions/${await makes(zara, 'POST /sessions/past', { title: 'On Uma', heldOn: '2147-02-01' })}`;
+    const agree = async () => `${path}/agreements/${await makes(zara, `POST ${path}/agreements`, { text: 'Uma pays' })}`;
+    const [corrected, struck] = [await agree(), await agree()];
+    return {
+      async shut() {
+        await does(zara, `PUT ${path}/title`, { title: 'On a debt' });
+        await does(zara, `PUT ${corrected}`, { text: 'She pays' });
+        await does(zara, `DELETE ${struck}`);
+      },
+      isOpen: async () => (await shows(stage, oren, path, 'Uma')) || shows(stage, oren, '/agreements', 'Uma'),
+    };
+  },
 };

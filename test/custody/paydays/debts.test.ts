@@ -85,6 +85,15 @@ test('a member who was entered twice is paid once, and owes nothing afterwards',
   expect(await read()).toMatchObject({ totals: [], settlements: [] });
 });
 
+test('a settlement’s reason is erased with the debtor, and the rest of her debt can still be let go', async () => {
+  await overpay();
+  const path = await settle(terms(town.mara, 'let-go', 60));
+  await town.does(await town.operator(), 'POST /erasures', { person: town.mara.id });
+  expect(await town.reads(town.kim, path)).toMatchObject({ reason: null });
+  const rest = await settle(terms(town.mara, 'let-go', 40));
+  expect(await town.reads(town.kim, rest)).toMatchObject({ reason: 'Agreed at the meeting' });
+});
+
 test('a debt in the wrong currency is set against the pay in the right one', async () => {
   const { reprice } = await earn(town.mara, 380, 'EUR');
   await record();

@@ -9,6 +9,7 @@ import { Feed } from '#engine/http/feed/feed.ts';
 import { FeedReader } from '#engine/http/feed/feed-reader.ts';
 import { FeedReaders } from '#engine/http/feed/feed-readers.ts';
 import { RateLimit } from '#engine/http/auth/rate-limit.ts';
+import { StreamCache } from '#engine/runtime/stream-cache.ts';
 import { parseJsonBody } from '#http';
 import { UploadGate } from '#engine/http/requests/upload-gate.ts';
 import { UploadQueue } from '#engine/http/requests/upload-queue.ts';
@@ -168,7 +169,8 @@ describe('a reader that does not read', () => {
   });
 
   test('is sent nothing more, and is disconnected after half a minute', async () => {
-    const feed = new Feed(new MemoryLog(), catalogue, () => {});
+    const log = new MemoryLog();
+    const feed = new Feed(log, catalogue, new StreamCache(log, catalogue, 1024), () => {});
     const stuck = new StuckResponse();
     let ended = false;
     const reader = new FeedReader(feed, stuck as unknown as ServerResponse, {
@@ -196,7 +198,8 @@ describe('a reader that does not read', () => {
   });
 
   test('gets more time whenever it reads something', async () => {
-    const feed = new Feed(new MemoryLog(), catalogue, () => {});
+    const log = new MemoryLog();
+    const feed = new Feed(log, catalogue, new StreamCache(log, catalogue, 1024), () => {});
     const stuck = new StuckResponse();
     const reader = new FeedReader(feed, stuck as unknown as ServerResponse, {
       after: 0,

@@ -5,6 +5,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { Feed } from '#engine/http/feed/feed.ts';
 import { FeedReader, type FeedAccess } from '#engine/http/feed/feed-reader.ts';
+import { StreamCache } from '#engine/runtime/stream-cache.ts';
 import { commandIdOfRequest } from '#kernel';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { until } from '../../support/until.ts';
@@ -58,7 +59,7 @@ const SEES: FeedAccess = {
 
 function reading(sight: () => FeedAccess): Reading {
   const log = new MemoryLog();
-  const feed = new Feed(log, catalogue, () => undefined);
+  const feed = new Feed(log, catalogue, new StreamCache(log, catalogue, 1024), () => undefined);
   const socket = new Socket();
   const reader = new FeedReader(feed, socket as object as ServerResponse, {
     after: log.head().position,

@@ -264,9 +264,6 @@ export async function openToyService({
   const secrets = openSecretsDirectory(directory, { create: true, clock });
   const metrics = new Metrics();
   const issuer = new SigningIssuer(secrets, 'toy', AUDIENCE);
-  const feed = new Feed(log, catalogue, (error) => {
-    throw error;
-  });
   const staleness = { staleSince: () => undefined };
   const readers = new FeedReaders(staleness);
   const bindings = bindingsOf(NotesModule);
@@ -279,6 +276,9 @@ export async function openToyService({
     inquire: inquireIn(log, catalogue),
     clock,
     observer: metrics,
+  });
+  const feed = new Feed(log, catalogue, executor.folds, (error) => {
+    throw error;
   });
   const standing = new Standing(log, executor.folds, clock, { isInvolved: () => false, isAccusation: () => false });
   let edge: Edge | undefined;

@@ -203,13 +203,12 @@ describe('reading a comment', () => {
     who.map((one) => listComments(at(upTo, ever, one), P, {}).rows.map(({ text }) => text)[0]);
   const all = [PUBLIC, MERA, viewer(NOOR), viewer(ZARA, 'steward'), viewer('anke', 'auditor')];
 
-  test('shows its text and earlier versions to everybody who can see the proposal', () => {
+  test('shows its text to everybody who can see the proposal, and earlier versions to its author and auditors', () => {
     expect(texts([made, edited], [made, edited], ...all)).toEqual(Array.from({ length: 5 }, () => '(sealed anew)'));
-    expect(
-      findCommentWithHistory(at([made, edited], [made, edited], PUBLIC), P, C, {})?.history.rows.map(
-        ({ text }) => text,
-      ),
-    ).toEqual(['(sealed)', '(sealed anew)']);
+    const firstVersionFor = (who: Viewer) =>
+      findCommentWithHistory(at([made, edited], [made, edited], who), P, C, {})?.history.rows[0]?.text;
+    expect(all.map(firstVersionFor)).toEqual([null, null, '(sealed)', null, '(sealed)']);
+    expect(texts([made], [made, edited], MERA, viewer(NOOR))).toEqual(['(sealed anew)', '(sealed)']);
     const early: CommentEvent = { type: 'CommentMade', data: { ...said, shown: 'community', text: 'sealed' } };
     expect(listComments(at([early], [early], PUBLIC), P, {}).rows).toEqual([]);
     expect(findCommentWithHistory(at([early], [early], PUBLIC), P, C, {})).toBeUndefined();

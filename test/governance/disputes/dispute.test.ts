@@ -2,13 +2,14 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
+  decideVoteOutcome,
+  drawCandidates,
   findRulesFault,
   FOUNDING_RULES,
-  drawCandidates,
-  membership,
   MAX_CORRECTIONS,
-  decideVoteOutcome,
+  membership,
   type DecisionRule,
+  type WordsReader,
 } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
 import { matchesCommitment, drawSecretOf, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
@@ -1019,7 +1020,7 @@ test('disputes are shown with their draw, opinions and outcome', () => {
     disputesView,
     recorded([opened(), drawn(), opinion('a', 'rejected'), joins, opinion('a', 'upheld')]),
   );
-  const shown = (id: string) => findDispute(withOthers.at(5), { open: (sealed) => sealed }, P, id);
+  const shown = (id: string) => findDispute(withOthers.at(5), readerOf(NOOR), P, id);
   expect(shown(D)).toMatchObject({
     state: 'open',
     affected: 1,
@@ -1044,15 +1045,26 @@ test('disputes are shown with their draw, opinions and outcome', () => {
   onPage(opened(), ruled('rejected', [0, 2])).thenRow('proposal', P, { disputes: 0 });
 });
 
+const readerOf = (person: string): WordsReader => ({
+  viewer: { person, linked: true, member: true, roles: ['member'], parties: [] },
+  open: (sealed) => sealed,
+});
+
 describe('the earlier wordings of a complaint', () => {
   const corrected = (reasons: string, more: { keepsEarlier?: true } = { keepsEarlier: true }): DisputeEvent => ({
     type: 'DisputeCorrected',
     data: { proposal: P, dispute: D, claim: D, by: NOOR, affected: 1, reasons, ...more },
   });
-  const shownAfter = (...corrections: DisputeEvent[]) => {
-    const tables = new RememberedView(disputesView, recorded([opened(), ...corrections])).at(corrections.length + 1);
-    return listDisputeWordings(tables, { open: (sealed) => sealed }, D).map((one) => one.text);
+  const shownTo = (person: string, ...later: DisputeEvent[]) => {
+    const tables = new RememberedView(disputesView, recorded([opened(), ...later])).at(later.length + 1);
+    return listDisputeWordings(tables, readerOf(person), D).map((one) => one.text);
   };
+  const shownAfter = (...corrections: DisputeEvent[]) => shownTo(NOOR, ...corrections);
+
+  test('are shown to a judge who was drawn, and to no other member', () => {
+    expect(shownTo('a', drawn(), corrected('milder'))).toEqual(['sealed', 'milder']);
+    expect(shownTo(ZARA, drawn(), corrected('milder'))).toEqual(['milder']);
+  });
 
   test('stay hidden if they were replaced before the service began to keep wordings', () => {
     expect(shownAfter(corrected('milder'))).toEqual(['sealed', 'milder']);

@@ -225,7 +225,8 @@ async function expectFaithfulCopies(meeting: Meeting): Promise<string> {
   const listed = meeting.agenda.length;
   expect(found.slice(0, listed)).toEqual(expected.slice(0, listed));
   expect(new Set(found.slice(listed))).toEqual(new Set(expected.slice(listed)));
-  expect(wordsIn(markdown)).toEqual(expect.arrayContaining(meeting.written));
+  const standing = expected.flat();
+  expect(wordsIn(markdown).filter((word) => meeting.written.includes(word) && !standing.includes(word))).toEqual([]);
 
   expect(wordsIn(page)).toEqual(wordsIn(markdown));
   // Only the case file keeps objections that were withdrawn, and only members read any.

@@ -25,8 +25,8 @@ export class SettleDebt extends StatedMoney {
   @Nested(() => StatedPay)
   readonly against?: StatedPay;
 
-  @Doc('Why it is settled. Stored encrypted, and shown to members.')
-  @Personal()
+  @Doc('Why it is settled. Shown to members, and erased with the debtor.')
+  @Personal({ about: 'member', orSender: true })
   @IsText(500)
   readonly reason!: string;
 }

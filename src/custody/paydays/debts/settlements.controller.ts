@@ -19,6 +19,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { settlementRejections } from './rejections.ts';
 import { ConfirmDebtSettlement, SettleDebt, WithdrawDebtSettlement } from './settlement.commands.ts';
 import { SETTLEMENT, showSettlement } from './settlements.schemas.ts';
 import { settlementsView } from './settlements.view.ts';
@@ -47,7 +48,9 @@ export class DebtSettlementsController {
     'MoreThanTheDebt',
     'MoreThanThePay',
   )
-  settle(@Command(SettleDebt) command: SettleDebt, @Acting() acting: Acting) {
+  settle(@Command(SettleDebt) command: SettleDebt, @Acting() acting: Acting, @Viewing() { roles }: Viewer) {
+    // Encrypting the reason makes a key for whatever id is sent, before the decider is asked.
+    if (!roles.includes('keeper') && !roles.includes('steward')) throw settlementRejections.MayNotSettleDebt();
     return this.commands.run(command, acting);
   }
 

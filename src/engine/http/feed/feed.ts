@@ -1,7 +1,7 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
 import { type Audience, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
-import { createTurns, currentAudienceOf, toPublishedEvent, toRecordedEvent } from '#runtime';
+import { createTurns, currentAudienceOf, redactEvent, toPublishedEvent, toRecordedEvent, type Folds } from '#runtime';
 
 export interface FeedEntry {
   readonly position: number;
@@ -12,7 +12,7 @@ export interface FeedEntry {
   readonly routineOf: string | undefined;
   /** The published event as one line of JSON. */
   readonly json: string;
-  /** Without what is internal, for a non-member. */
+  /** Without the words that have been withdrawn and, for a non-member, without what is internal. */
   readonly jsonFor: (viewer: Viewer) => string;
 }
 
@@ -42,6 +42,7 @@ export class Feed {
   readonly awaitTurnAtLog = createTurns();
   private readonly log: LogOfFeed;
   readonly catalogue: EventCatalogue;
+  private readonly folds: Folds;
   private readonly onFailure: (error: Error) => void;
   private readonly listeners = new Set<FeedListener>();
   /** The log subscription, which exists only while there are listeners. */
@@ -54,9 +55,10 @@ export class Feed {
   private head: number;
   private closed = false;
 
-  constructor(log: LogOfFeed, catalogue: EventCatalogue, onFailure: (error: Error) => void) {
+  constructor(log: LogOfFeed, catalogue: EventCatalogue, folds: Folds, onFailure: (error: Error) => void) {
     this.log = log;
     this.catalogue = catalogue;
+    this.folds = folds;
     this.onFailure = onFailure;
     this.head = log.head().position;
     this.from = this.head;
@@ -119,10 +121,12 @@ export class Feed {
       audience: () => fixed ?? currentAudienceOf(this.catalogue, this.log, event),
       routineOf: this.catalogue.routineOf(event),
       json,
-      jsonFor: (viewer) =>
-        this.catalogue.internalNamesOf(event, viewer).length === 0
+      jsonFor: (viewer) => {
+        const shown = redactEvent(this.catalogue, this.folds, event, viewer);
+        return shown === event && this.catalogue.internalNamesOf(event, viewer).length === 0
           ? json
-          : JSON.stringify(toPublishedEvent(this.catalogue, event, viewer)),
+          : JSON.stringify(toPublishedEvent(this.catalogue, shown, viewer));
+      },
     };
   }
 

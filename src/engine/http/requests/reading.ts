@@ -5,6 +5,7 @@ import { IsInt, isISO8601, IsString, Max, MaxLength, Min } from 'class-validator
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { boundsOfDay, INSTANT, instantOf, msOf } from '#kernel';
 import type { ReadAt } from '#runtime';
+import { callerOf } from '../auth/caller.ts';
 import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from '../openapi/metadata.ts';
 import { edgeRejections, malformedField } from '../problems/rejections.ts';
@@ -105,7 +106,8 @@ const readingParameter = createParamDecorator((_: unknown, context: ExecutionCon
   if (!routeMetadata(context.getHandler()).listing) {
     for (const name in request.query) if (name !== 'asOf' && name !== 'waitFor') throw unknownPropertyError(name);
   }
-  return parseReading(request);
+  const reading = parseReading(request);
+  return reading.asOf === undefined ? reading : { ...reading, reader: callerOf(request).viewer };
 });
 
 export const Reading = (): ParameterDecorator => (target, name, index) => {

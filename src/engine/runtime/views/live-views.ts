@@ -1,7 +1,7 @@
 // The service's entry point for reading views as of any position, from each view's current file.
-import { patience, type Rejection } from '#kernel';
+import { mayReadWithdrawn, patience, type Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
-import type { ReadAt, Snapshot, Tables, View, Views } from '../view.ts';
+import { PRESENT, type ReadAt, type Snapshot, type Tables, type View, type Views } from '../view.ts';
 import type { BuildProgress } from './build.ts';
 import { obligationsView, listOpenObligations } from './obligations-view.ts';
 import { RowsDamaged } from './rows-damaged.ts';
@@ -64,7 +64,8 @@ export class LiveViews implements Views {
     this.supervisor = supervisor;
   }
 
-  async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
+  async read<T extends Tables>(view: View<T>, at: ReadAt = {}): Promise<Snapshot<T>> {
+    const { asOf, waitFor, catchUpFor, reader } = at;
     const serving = this.supervisor.getServingView(view.name);
     if (catchUpFor !== undefined)
       await this.supervisor.waitForView(serving, this.parts.log.head().position, patience(catchUpFor));
@@ -72,15 +73,15 @@ export class LiveViews implements Views {
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.waitForPosition(serving, wanted);
     const position = asOf ?? serving.position ?? wanted;
-    return {
+    const tables = tablesAt(
+      view,
       position,
-      tables: tablesAt(
-        view,
-        position,
-        () => serving.reader,
-        (error) => this.handleReadError(serving, error),
-      ),
-    };
+      () => serving.reader,
+      (error) => this.handleReadError(serving, error),
+    );
+    if (!view.withoutWithdrawn || !reader || mayReadWithdrawn(reader)) return { position, tables };
+    const present = await this.readUnlessBuilding(view, PRESENT);
+    return { position, tables: { ...tables, ...view.withoutWithdrawn(tables, present.tables, reader) } };
   }
 
   /**

@@ -1,6 +1,6 @@
 // What a session's minutes say: its items, notes and agreements, and every change to them. The view keeps this fold's
 // state, and documents and case files fold it from the log, so all of them say the same.
-import { after, defined, ignoreUnknown, instantOf, msOf, type Instant, type Recorded } from '#kernel';
+import { after, defined, ignoreUnknown, instantOf, msOf, WITHDRAWN, type Instant, type Recorded } from '#kernel';
 import { itemIdOf, withId } from '../agenda.ts';
 import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
 import { announcedEndOf } from '../session.ts';
@@ -189,7 +189,8 @@ function noteItem(text: MinutesText, event: Written, item: AgendaItem, words: st
   const { note: last, earlierNotes = [] } = text.items.find(({ id }) => id === subject) ?? {};
   const textRevision = 'proposal' in item && item.id === undefined ? item.textRevision : undefined;
   const staysApart = last && textRevision !== undefined && textRevision !== last.textRevision;
-  if (last?.text === words) return text;
+  // In a case file, all the notes that were replaced read alike.
+  if (last?.text === words && words !== WITHDRAWN) return text;
   const note = { position: event.position, time: event.time, text: words, ...defined({ textRevision }) };
   const patch = { note, ...(staysApart && { earlierNotes: [...earlierNotes, last] }) };
   const items = text.items.map((one) => (one.id === subject ? { ...one, ...patch } : one));

@@ -1,5 +1,5 @@
 // What minutes are made of once they are put into words, and what the words depend on.
-import { localTimeOf, offsetIfAmbiguous } from '#kernel';
+import { localTimeOf, offsetIfAmbiguous, type Viewer } from '#kernel';
 import { LOCALES, type Language } from '#messages';
 import type { Objection } from '../minutes/document.ts';
 import type { Change, Stamp } from '../minutes/text.ts';
@@ -16,6 +16,8 @@ export interface Line {
   readonly text: string;
   /** Stands after the text. */
   readonly detail?: string;
+  /** Quotes the words that a change took out, if the reader may see them. No printout or download has it. */
+  readonly earlier?: string;
   /** The part of the text to emphasise. */
   readonly strong?: string;
   /** The id of the agreement that it tells, or a change to which it tells. */
@@ -53,6 +55,8 @@ export const lineAsText = ({ label, text, detail }: Line): string =>
 export interface Reader {
   readonly language: Language;
   readonly timeZone: string;
+  /** Set only for a page. */
+  readonly viewer?: Viewer;
   /** Anybody else gets counts instead of names and objections. */
   readonly isMember: boolean;
   /** Undefined if the reader may not see the name, or it was erased. */

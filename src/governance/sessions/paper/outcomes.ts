@@ -1,5 +1,7 @@
 // Puts notes and agreements into words, each followed by its changes and by the objections to it.
+import { mayReadWithdrawn, WITHDRAWN } from '#kernel';
 import type { Minutes, Objection } from '../minutes/document.ts';
+import { findPresentWords, keepsEarlierWords } from '../minutes/earlier-words.ts';
 import type { AgreementTerms } from '../minutes/minutes.events.ts';
 import type { Agreed, Change, MinutesItem, MinutesText } from '../minutes/text.ts';
 import type { Line, Voice } from './line.ts';
@@ -17,8 +19,20 @@ function quoteTerms(voice: Voice, terms: AgreementTerms | undefined): string | u
   return detail ? `${terms?.text} (${detail})` : terms?.text;
 }
 
+/** Whether the minutes no longer show the words that a change's subject had in these terms. */
+const isTakenOut = (text: MinutesText, change: Change, terms: AgreementTerms | undefined): terms is AgreementTerms =>
+  Boolean(terms?.text) && !keepsEarlierWords(text) && terms?.text !== findPresentWords(text, change);
+
+/** Of words that were taken out, it still tells who was to do it and by when, if the change touched that. */
+function quoteChange(voice: Voice, text: MinutesText, change: Change, terms: AgreementTerms | undefined) {
+  const { before, after } = change;
+  const areTermsChanged = before && after && describeTerms(voice, before) !== describeTerms(voice, after);
+  if (!isTakenOut(text, change, terms)) return quoteTerms(voice, terms);
+  return areTermsChanged ? quoteTerms(voice, { ...terms, text: WITHDRAWN }) : undefined;
+}
+
 /** Where a change stands under its subject, it need not repeat the present words. */
-export function describeChange(voice: Voice, change: Change, isInPlace: boolean): Line {
+export function describeChange(voice: Voice, text: MinutesText, change: Change, isInPlace: boolean): Line {
   const { of, by, time, position, before, after } = change;
   const ofText = after ? (before ? 'changed' : 'added') : 'struck';
   const ofItem = after ? 'reworded' : 'takenOff';
@@ -26,12 +40,14 @@ export function describeChange(voice: Voice, change: Change, isInPlace: boolean)
   const said = {
     when: voice.when(time),
     name: voice.name(by),
-    before: isInPlace && !after ? undefined : quoteTerms(voice, before),
-    after: isInPlace ? undefined : quoteTerms(voice, after),
+    before: isInPlace && !after ? undefined : quoteChange(voice, text, change, before),
+    after: isInPlace ? undefined : quoteChange(voice, text, change, after),
   };
+  const showsEarlier = isTakenOut(text, change, before) && voice.viewer && mayReadWithdrawn(voice.viewer, text.writers);
   return {
     kind: 'change',
     text: voice.words.change[how](said),
+    ...(showsEarlier && { earlier: voice.words.change.earlier({ before: before.text }) }),
     position,
     of,
   };
@@ -58,24 +74,24 @@ export function describeObjections(voice: Voice, objections: readonly Objection[
 /** A new title or item changes what stands under it, so it is marked even if it was made during the meeting. */
 export const isMarkedInPlace = ({ of, isLate }: Change): boolean => isLate || of === 'item' || of === 'title';
 
-export const marksOn = (voice: Voice, { changes }: MinutesText, of: Change['of'], id: string): Line[] =>
-  changes
+export const marksOn = (voice: Voice, text: MinutesText, of: Change['of'], id: string): Line[] =>
+  text.changes
     .filter((one) => one.of === of && one.subject === id && isMarkedInPlace(one))
-    .map((one) => describeChange(voice, one, true));
+    .map((one) => describeChange(voice, text, one, true));
 
 /** An agreement that was struck out during the meeting is left out. */
 export const isInMinutes = ({ changes }: MinutesText, { agreement, isStruck }: Agreed): boolean =>
   !isStruck || changes.some(({ subject, isLate }) => subject === agreement && isLate);
 
-export function describeAgreement(
-  voice: Voice,
-  { text, objections }: Written,
-  { agreement, terms, isStruck }: Agreed,
-): Line[] {
+export const wordsOfAgreed = (text: MinutesText, { terms, isStruck }: Agreed): string =>
+  isStruck && !keepsEarlierWords(text) ? WITHDRAWN : terms.text;
+
+export function describeAgreement(voice: Voice, { text, objections }: Written, agreed: Agreed): Line[] {
   const { words } = voice;
+  const { agreement, terms, isStruck } = agreed;
   const [kind, label] = isStruck ? (['struck', words.struck] as const) : (['agreement', words.agreed] as const);
   return [
-    { kind, label, text: terms.text, detail: describeTerms(voice, terms), agreement },
+    { kind, label, text: wordsOfAgreed(text, agreed), detail: describeTerms(voice, terms), agreement },
     ...marksOn(voice, text, 'agreement', agreement).map((line) => ({ ...line, agreement })),
     ...describeObjections(
       voice,

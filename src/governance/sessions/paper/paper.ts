@@ -19,6 +19,7 @@ import {
   isInMinutes,
   isMarkedInPlace,
   marksOn,
+  wordsOfAgreed,
 } from './outcomes.ts';
 import { describeVote, withNames } from './results.ts';
 import { describeSequels } from './sequels.ts';
@@ -260,7 +261,7 @@ function describeCorrections(voice: Voice, minutes: Minutes): Passage[] {
   const passages = [...Map.groupBy(changes, itemOf)].map(([id, own]) => {
     const item = text.items.find((one) => one.id === id);
     const title = item ? titleOfItem(voice, minutes, item).title : voice.words.other;
-    return { title, lines: own.map((one) => describeChange(voice, one, false)) };
+    return { title, lines: own.map((one) => describeChange(voice, text, one, false)) };
   });
   return [...passages, { title: voice.words.parts.present, lines: describeAttendanceChanges(voice, text, false) }];
 }
@@ -275,9 +276,9 @@ function describeOtherObjections(voice: Voice, { text, objections }: Minutes): P
   const leftOut = text.agreements.filter((one) => !isInMinutes(text, one));
   return [
     { lines: linesOn() },
-    ...leftOut.map(({ agreement, terms }) => ({
-      title: `${voice.words.struck} ${terms.text}`,
-      lines: linesOn(agreement),
+    ...leftOut.map((one) => ({
+      title: `${voice.words.struck} ${wordsOfAgreed(text, one)}`,
+      lines: linesOn(one.agreement),
     })),
   ];
 }

@@ -130,17 +130,18 @@ export const paperWordsIn = translatable('papers', {
   change: {
     added: message<{ when: string; name: string }>('Added by {name} on {when}.'),
     changed: message<{ when: string; name: string; before: string | undefined; after: string | undefined }>(
-      'Changed by {name} on {when}{hasAfter, select, true {, from “{before}” to “{after}”.} other {. Before, it read: “{before}”}}',
+      'Changed by {name} on {when}{hasBefore, select, true {{hasAfter, select, true {, from “{before}” to “{after}”.} other {. Before, it read: “{before}”}}} other {.}}',
     ),
     struck: message<{ when: string; name: string; before: string | undefined }>(
       'Struck out by {name} on {when}{hasBefore, select, true {: “{before}”} other {.}}',
     ),
     reworded: message<{ when: string; name: string; before: string | undefined }>(
-      'This item was reworded by {name} on {when}. Before, it read: “{before}”',
+      'This item was reworded by {name} on {when}.{hasBefore, select, true { Before, it read: “{before}”} other {}}',
     ),
     retitled: message<{ when: string; name: string; before: string | undefined }>(
-      'The title was changed by {name} on {when}. Before, it read: “{before}”',
+      'The title was changed by {name} on {when}.{hasBefore, select, true { Before, it read: “{before}”} other {}}',
     ),
+    earlier: message<{ before: string }>('Hidden from other readers: “{before}”'),
     takenOff: message<{ when: string; name: string }>('This item was taken off the agenda by {name} on {when}.'),
     listed: message<{ count: number; names: string; when: string; name: string }>(
       'On {when}, {name} added {hasNames, select, true {{names}} other {{count, plural, =1 {one person} other {{count} people}}}} to those present.',

@@ -28,6 +28,7 @@ function Explanation(props: BreachProps) {
         </div>
       </PostForm>
     );
+  if (breach.state === 'withdrawn' && breach.explanation === null) return null;
   const missing = breaches.breach.require(breach.key).explanation === null ? words.unexplained : words.erased;
   return (
     <Section title={why}>

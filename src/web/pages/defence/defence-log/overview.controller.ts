@@ -8,7 +8,6 @@ import type { Visit } from '#web/visit.ts';
 import { incidentsView } from '#defence/incidents';
 import { loadOpenIncidents } from '../incidents/open-incidents.tsx';
 import { sabotageSiteName } from '../sabotage/report.ts';
-import { Statements } from '#defence/sabotage/statements.service.ts';
 import { listActiveGroups, maySeeAllParties, siphoningView, summariseGroup, type Group } from '#defence/siphoning';
 import { loadSummaryNames } from '../siphoning/summary-names.ts';
 import { Trends } from '#defence/siphoning/trends.service.ts';
@@ -24,7 +23,6 @@ const MAX_REPORTS = 3;
 @Controller('defence')
 export class DefenceOverviewPages {
   constructor(
-    private readonly statements: Statements,
     private readonly pages: Pages,
     private readonly trends: Trends,
   ) {}
@@ -41,7 +39,7 @@ export class DefenceOverviewPages {
       .filter((group) => countRefusals(group) > 0)
       .toSorted((a, b) => countRefusals(b) - countRefusals(a));
     const monthsOf = await this.trends.monthlyRefusals(position, say.now);
-    const reports = listSabotageReports(defence, viewer, await this.statements.readerFor(viewer), {
+    const reports = listSabotageReports(defence, viewer, visit, {
       limit: MAX_REPORTS,
     });
     const main = DefenceOverviewPage({

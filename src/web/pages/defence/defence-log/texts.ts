@@ -23,18 +23,18 @@ export const defence = {
   correct: {
     title: 'Correct my report',
     consequence:
-      'Witnesses and photos stay. Members can still read the earlier wording, but printouts and outsiders get only this one.',
+      'Witnesses and photos stay. Only you, auditors and arbiters can still read the earlier wording.',
     submit: 'Save the correction',
   },
   withdraw: {
     title: 'Withdraw my words',
     fields: {},
     consequence:
-      'The report stays, with its witnesses and photos, and says that you withdrew your words. Members can still look them up, but printouts and outsiders do not get them. You can write new words later.',
+      'The report stays, with its witnesses and photos, and says that you withdrew your words. Only you, auditors and arbiters can still read them. You can write new words later.',
     submit: 'Withdraw my words',
   },
   withdrawAsWitness:
-    'Your confirmation of the damage stays. The report says that you withdrew your words, and printouts and outsiders do not get them.',
+    'Your confirmation of the damage stays. The report says that you withdrew your words. Only you, auditors and arbiters can still read them.',
   sabotage: 'Reports of sabotage',
   sabotageList: {
     about: 'Each report is dated by the day on which it happened. Accidents and false alarms are left out.',

@@ -50,7 +50,7 @@ export class IncidentScreen {
     const all = [row, ...parts];
     const entries = listIncidentEntries(tables, row, visit);
     const reports = entries.alarms.flatMap(({ sabotage }) =>
-      sabotage === null ? [] : (loadReport(visit, defence, visit, sabotage) ?? []),
+      sabotage === null ? [] : (loadReport(visit, defence, sabotage) ?? []),
     );
     const losses = await loadLosses(visit, row);
     const outdatedNotes = reports.flatMap(({ report }) => listOutdatedNotes(entries, report));
@@ -94,7 +94,7 @@ export class IncidentScreen {
       filesInReports: reports.flatMap(({ report }) => report.evidence),
       hasThefts: losses.thefts.length > 0,
       account,
-      wordings: listWordings(tables.wording, row.key),
+      wordings: listWordings(tables.wording, row.key, visit.viewer),
       mayCorrect: may.correct,
       mayAgree: may.agree,
       mayReopen: may.reopen,

@@ -140,7 +140,7 @@ export const incidents = {
     title: 'Withdraw my words',
     fields: {},
     consequence:
-      'The note then says that you withdrew your words, and printouts leave them out. Its photos stay. If your report repeats them, withdraw them there too.',
+      'Only you, auditors and arbiters can then read them. The note’s photos stay. If your report of sabotage repeats them word for word, its words are withdrawn too.',
     submit: 'Withdraw my words',
   },
   falseAlarm: {
@@ -156,7 +156,7 @@ export const incidents = {
   },
   correct: {
     title: 'Correct the closing note',
-    consequence: 'The incident stays closed, and nobody is alerted. Members can still read the earlier wording.',
+    consequence: 'The incident stays closed, and nobody is alerted. Only its author, auditors and arbiters can still read the earlier wording.',
     submit: 'Save the correction',
   },
   outcome: {

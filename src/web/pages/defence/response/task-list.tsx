@@ -135,7 +135,7 @@ export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps)
             </span>
             <Corrected
               visit={visit}
-              wordings={listWordings(tables.wording, task.key)}
+              wordings={listWordings(tables.wording, task.key, visit.viewer)}
               show={({ title }) => <UserText>{title}</UserText>}
             />
             {listTaskReports(tables, task, incident, visit).map(({ by, at, text }) => (

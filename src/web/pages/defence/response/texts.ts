@@ -56,7 +56,7 @@ export const response = {
   correctOne: 'Correct a task',
   correct: {
     title: 'Correct the task',
-    consequence: 'Only the wording changes. Members can still read the earlier one.',
+    consequence: 'Only the wording changes. Other members no longer see the earlier one.',
     submit: 'Save the correction',
   },
   take: {

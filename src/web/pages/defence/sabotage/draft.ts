@@ -3,6 +3,7 @@ import type { Visit } from '#web/visit.ts';
 import { defenceLogView, type SabotageRow } from '#defence/defence-log';
 import { incidentsView, listIncidentEntries, maySeeIncidents } from '#defence/incidents';
 import type { IncidentEntries, NoteRow } from '#defence/incidents';
+import { isQuotedIn } from '#defence/sabotage';
 import { requireIncident } from '../incidents/subject.ts';
 
 /** The notes that a member wrote between their last report and a log position. */
@@ -11,8 +12,6 @@ function listNotesBefore({ alarms, notes }: IncidentEntries, author: string | un
   return notes.filter(({ by, key }) => by === author && Number(key) > (last?.since ?? 0) && Number(key) < position);
 }
 
-const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').trim() ?? '';
-
 /**
  * The keys of the notes that a report started with, but no longer quotes in full. Printing them would bring back what
  * their author has taken out.
@@ -20,7 +19,7 @@ const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').t
 export function listOutdatedNotes(entries: IncidentEntries, { key, reporter, statement }: SabotageRow): string[] {
   const made = entries.alarms.find(({ sabotage, isReportOnly }) => sabotage === key && isReportOnly);
   const notes = made ? listNotesBefore(entries, reporter, made.since) : [];
-  return notes.flatMap((note) => (squeeze(statement).includes(squeeze(note.text)) ? [] : note.key));
+  return notes.flatMap((note) => (isQuotedIn(statement, note.text) ? [] : note.key));
 }
 
 /** Undefined unless the form names an incident. */

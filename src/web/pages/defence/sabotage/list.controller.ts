@@ -8,7 +8,6 @@ import type { Visit } from '#web/visit.ts';
 import { requestedPeriod } from '../day-counts/period.tsx';
 import { countVisibleSabotageReports, defenceLogView, listSabotageReports } from '#defence/defence-log';
 import { incidentsView } from '#defence/incidents';
-import { Statements } from '#defence/sabotage/statements.service.ts';
 import { SabotageListPage } from './list.page.tsx';
 
 const ROWS = 10;
@@ -17,7 +16,6 @@ const ROWS = 10;
 export class SabotageListPages {
   constructor(
     private readonly pages: Pages,
-    private readonly statements: Statements,
   ) {}
 
   @Page('')
@@ -26,12 +24,11 @@ export class SabotageListPages {
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const defence = await visit.read(defenceLogView);
     const period = requestedPeriod(visit);
-    const reader = await this.statements.readerFor(viewer);
     const main = SabotageListPage({
       visit,
       period,
       incidentTables: await visit.read(incidentsView),
-      page: listSabotageReports(defence, viewer, reader, { period, limit: ROWS, after: query['cursor'] || undefined }),
+      page: listSabotageReports(defence, viewer, visit, { period, limit: ROWS, after: query['cursor'] || undefined }),
       count: countVisibleSabotageReports(defence, viewer, { period }),
     });
     return this.pages.show(visit, { title: visit.words.defence.sabotage, main });

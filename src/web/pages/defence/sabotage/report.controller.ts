@@ -8,17 +8,9 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { IncidentScreen } from '../incidents/incident-screen.ts';
 import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
-import { Statements } from '#defence/sabotage/statements.service.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
 import { defenceLogView } from '#defence/defence-log';
-import {
-  findIncidentOfReport,
-  findingOfReport,
-  reportSectionPath,
-  requireReport,
-  type ReportSeen,
-  reportTitle,
-} from './report.ts';
+import { findIncidentOfReport, findingOfReport, reportSectionPath, requireReport, reportTitle } from './report.ts';
 import { AddIncidentNote } from '#defence/incidents/incident.commands.ts';
 import { derivedId, Rejection } from '#kernel';
 
@@ -29,12 +21,11 @@ export class SabotageReportPages {
     private readonly histories: Histories,
     private readonly incidents: IncidentScreen,
     private readonly pages: Pages,
-    private readonly statements: Statements,
   ) {}
 
   @Page('')
   async report(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await this.requireReport(visit);
+    const seen = await requireReport(visit);
     const { key } = seen.report;
     const incident = await findIncidentOfReport(visit, key);
     // A redirect would lose a refused form's message and what was typed.
@@ -50,7 +41,7 @@ export class SabotageReportPages {
 
   @Page('evidence')
   async evidence(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await this.requireReport(visit);
+    const seen = await requireReport(visit);
     const back = await reportSectionPath(visit, seen.report.key);
     if (seen.part !== 'witness' && !visit.refused) return new SeeOther(visit.to(`/sabotage/${seen.report.key}`));
     const main = AddEvidencePage({ visit, ...seen, back });
@@ -96,9 +87,5 @@ export class SabotageReportPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, await reportSectionPath(visit, command.sabotage));
-  }
-
-  private async requireReport(visit: Visit): Promise<ReportSeen> {
-    return requireReport(visit, await this.statements.readerFor(visit.viewer));
   }
 }

@@ -7,7 +7,7 @@ import { CorrectSabotageReport, WithdrawSabotageStatement } from '#defence/sabot
 import { describeIncidentOfReport, reportSectionPath, requireReport } from './report.ts';
 
 async function loadSubject(visit: Visit) {
-  const { report } = await requireReport(visit, visit);
+  const { report } = await requireReport(visit);
   const { title } = describeIncidentOfReport(visit, await visit.read(incidentsView), report);
   return {
     title,

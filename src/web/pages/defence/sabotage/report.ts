@@ -9,7 +9,6 @@ import {
   type EvidenceRow,
   type SabotageReport,
   type SabotageRow,
-  type StatementReader,
 } from '#defence/defence-log';
 import {
   incidentsView,
@@ -69,18 +68,13 @@ function findReadersPart(
   return report.state === 'reported' ? 'may-confirm' : undefined;
 }
 
-export async function requireReport(visit: Visit, reader: StatementReader): Promise<ReportSeen> {
+export async function requireReport(visit: Visit): Promise<ReportSeen> {
   const id = visit.params['sabotage'] ?? '';
-  return loadReport(visit, await visit.read(defenceLogView), reader, id) ?? notFound('sabotage', id);
+  return loadReport(visit, await visit.read(defenceLogView), id) ?? notFound('sabotage', id);
 }
 
-export function loadReport(
-  visit: Visit,
-  tables: DefenceTables,
-  reader: StatementReader,
-  id: string,
-): ReportSeen | undefined {
-  const report = findSabotageReport(tables, visit.viewer, reader, id, { limit: MAX_WITNESSES });
+export function loadReport(visit: Visit, tables: DefenceTables, id: string): ReportSeen | undefined {
+  const report = findSabotageReport(tables, visit.viewer, visit, id, { limit: MAX_WITNESSES });
   if (!report) return undefined;
   const hashes = maySee(visit.viewer, ['community']) ? report.evidence : [];
   const evidence = hashes.flatMap((hash) => tables.evidence.get(hash) ?? []);

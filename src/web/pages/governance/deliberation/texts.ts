@@ -35,7 +35,7 @@ export const moderation = {
   edit: {
     title: 'Edit your comment',
     fields: { text: { label: 'Your comment' } },
-    consequence: 'People can still read the earlier version.',
+    consequence: 'People see that it was edited. Only you, auditors and arbiters can still read the earlier version.',
     submit: 'Save',
   },
   withdraw: {

@@ -39,7 +39,7 @@ export class DisputePages {
     const { row: vote, href } = await loadProposalSubject(visit);
     const id = visit.params['dispute'] ?? '';
     const tables = await visit.read(disputesView);
-    const dispute = findDispute(tables, this.secrets, vote.key, id);
+    const dispute = findDispute(tables, visit, vote.key, id);
     // A reader who is browsing the past may go back to before the dispute was opened.
     if (!dispute) return visit.isPast ? new SeeOther(visit.to(href)) : notFound('dispute', id);
     const opened = tables.opening.get(id)?.since;

@@ -145,7 +145,7 @@ export const disputes = {
     title: 'Correct my complaint',
     statementTitle: 'Correct my statement',
     consequence:
-      'The judges and the other side can still read the earlier wording. You can correct it until a judge gives an opinion.',
+      'Only you, judges and auditors can still read the earlier wording. You can correct it until a judge gives an opinion.',
     submit: 'Save the correction',
   },
   ended: {

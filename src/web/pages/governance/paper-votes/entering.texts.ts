@@ -25,7 +25,7 @@ export const entering = {
     'Enter only what they told you themselves. A second steward confirms it, and members see both your names.',
   submit: 'Enter this ballot',
   fullTime: {
-    resigned: 'Somebody resigned without voting, so this vote runs until its deadline.',
+    resigned: 'Somebody left the community without voting, so this vote runs until its deadline.',
     entered:
       'This vote runs its full time. Closing early takes everybody’s own ballot, and one that stewards enter does not count for that.',
     unable: 'This vote runs its full time, because some members had no sign-in when it was called.',

@@ -10,7 +10,7 @@ import {
   type Selection,
   type Subject,
 } from '#history/case-files';
-import { disputesView, listDisputeWordings, personsConcernedBy, protocolStatusView } from '#governance';
+import { disputesView, listDisputeWordings, personsConcernedBy, protocolStatusView, sessionsView } from '#governance';
 import { defined, msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
@@ -22,18 +22,22 @@ interface Part {
   readonly claims?: readonly OwnClaim[];
   /** Statements outside any hearing. */
   readonly objections?: readonly { readonly position: number }[];
+  /** The encrypted texts that the reader's pages have. A file of the past can have others, which were taken back. */
+  readonly shown: readonly string[];
 }
 
 const isHeardIn = ({ viewer }: Visit, hearing: Hearing): boolean =>
   listPeopleHeard(hearing).some((one) => one === viewer.person);
 
 async function findPartInCase(visit: Visit, id: string, { findings }: Selection): Promise<Part | undefined> {
-  const row = caseById(await visit.read(casesView), visit.viewer, id);
+  const tables = await visit.read(casesView);
+  const row = caseById(tables, visit.viewer, id);
   const hearing = findings.rulings?.[0]?.hearing;
   if (!row || !hearing) return undefined;
   const side = findPartySpokenFor(visit.viewer, row.parties, isOurPartyInView(visit.people));
   if (side === undefined && !isHeardIn(visit, hearing)) return undefined;
-  return { hearings: [hearing], others: [...row.parties, ...row.acted] };
+  const shown = Array.from(tables.statement.scan({ case: id }), ({ statement }) => statement);
+  return { hearings: [hearing], others: [...row.parties, ...row.acted], shown };
 }
 
 async function findPartInVote(visit: Visit, proposal: string, { findings }: Selection): Promise<Part | undefined> {
@@ -54,20 +58,26 @@ async function findPartInVote(visit: Visit, proposal: string, { findings }: Sele
       remedy,
       ...defined({ text: visit.open(reasons), correctedAt: lastCorrectedAt(key) }),
     }));
-    return claims.length === 0 ? undefined : { hearings: [], others: [person], claims };
+    return claims.length === 0 ? undefined : { hearings: [], others: [person], claims, shown: [] };
   }
   const hearings = (findings.rulings ?? []).flatMap(({ dispute, hearing }) =>
     hearing && (isHeardIn(visit, hearing) || own.some(({ heardIn }) => heardIn === dispute)) ? hearing : [],
   );
   const measure = (await visit.read(protocolStatusView)).proposal.get(proposal)?.measure;
-  return hearings.length === 0 ? undefined : { hearings, others: measure ? personsConcernedBy(measure) : [] };
+  if (hearings.length === 0) return undefined;
+  const shown = [...tables.dispute.scan({ proposal })].flatMap(({ reasons, answers }) => [
+    reasons,
+    ...answers.map(({ statement }) => statement),
+  ]);
+  return { hearings, others: measure ? personsConcernedBy(measure) : [], shown };
 }
 
 /** Every member reads these names and objections in the minutes, and only a member has the file at all. */
-const findPartInMeeting = (_: Visit, __: string, { findings: { meeting }, entries }: Selection): Part => ({
+const findPartInMeeting = async (visit: Visit, session: string, { findings: { meeting }, entries }: Selection): Promise<Part> => ({
   hearings: [],
   others: [...listIdsInMinutes(meeting), ...entries.map(({ actor }) => actor)],
   objections: meeting?.objections.filter(({ withdrawn }) => !withdrawn) ?? [],
+  shown: Array.from((await visit.read(sessionsView)).objection.scan({ session }), ({ statement }) => statement),
 });
 
 const FIND_PART = { case: findPartInCase, vote: findPartInVote, meeting: findPartInMeeting };
@@ -82,13 +92,15 @@ export async function collectDisclosure(
   const part = await FIND_PART[kind](visit, id, selection);
   if (!part) return undefined;
   const { hearings, others, claims, objections = [] } = part;
+  const shown = new Set(part.shown);
   const entries = new Map(selection.entries.map(({ position, data }) => [position, data]));
   const statements = [
     ...hearings.flatMap(({ complaints, answers }) => [...complaints, ...answers]),
     ...objections,
   ].flatMap(({ position }) => {
     const { statement, reasons } = entries.get(position) as { statement?: string; reasons?: string };
-    const text = visit.open(statement ?? reasons ?? '');
+    const sealed = statement ?? reasons ?? '';
+    const text = shown.has(sealed) ? visit.open(sealed) : undefined;
     return text === undefined ? [] : [[position, text] as const];
   });
   const people = [...hearings.flatMap(listPeopleHeard), ...others].flatMap((person) => {

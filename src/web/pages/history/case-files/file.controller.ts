@@ -6,6 +6,7 @@ import type { FastifyReply } from 'fastify';
 import {
   caseFileEntries,
   caseFileRejections,
+  cutWithdrawnWords,
   FILE_KINDS,
   smallCaseFileEntries,
   type Selection,
@@ -26,7 +27,8 @@ import {
   type Download,
   type Html,
 } from '#http';
-import { isUuid } from '#kernel';
+import { EventCatalogue, isUuid } from '#kernel';
+import { CommandExecutor } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordNames } from '../record/record-names.ts';
 import { Pages } from '#web/pages.ts';
@@ -61,6 +63,8 @@ class CaseFileQuery {
 export class CaseFileController {
   constructor(
     private readonly inquiries: Inquiries,
+    private readonly catalogue: EventCatalogue,
+    private readonly executor: CommandExecutor,
     private readonly downloads: Downloads,
     private readonly pages: Pages,
     private readonly writer: CaseFileWriter,
@@ -135,6 +139,7 @@ export class CaseFileController {
       await takeTurn();
       selection = await this.inquiries.answer(caseFileEntries, request, asking);
     }
-    return { subject, selection: selection ?? throwNotFound() };
+    const { catalogue, executor } = this;
+    return { subject, selection: cutWithdrawnWords(catalogue, executor.folds, subject, selection ?? throwNotFound()) };
   }
 }

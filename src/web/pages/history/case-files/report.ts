@@ -69,6 +69,7 @@ class CaseFileReportBuilder {
       { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
       { word: [disclosed && words.word[meeting ? 'objections' : 'disclosed']] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect] },
+      { word: [summary.stated.view === 'member' && summary.stated.cut !== undefined && words.word.cut] },
       { word: [meeting ? words.word.members : wording ? words.word.wording : words.word.names] },
       { word: [Object.keys(wording?.votes ?? wording?.majorities ?? {}).length > 0 && words.word.terms] },
       { word: [wording?.chain && words.word.chain] },

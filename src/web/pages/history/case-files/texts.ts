@@ -223,6 +223,7 @@ export const caseFiles = {
     terms: 'How the texts that were voted on, and the majorities that they needed, are put into words.',
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
     chain: 'The chain of custody, and the rules that it names. The file need not have every entry behind them.',
+    cut: 'What is left of the entries that had words which were corrected or withdrawn.',
     actors: 'Who made each entry, and when.',
     inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',
     names: 'The title, and the names of parties and materials.',

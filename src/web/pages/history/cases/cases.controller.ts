@@ -107,7 +107,7 @@ export class CasePages {
       visit,
       tables,
       row,
-      statements: listCaseStatements(await visit.read(casesView), row, visit.open),
+      statements: listCaseStatements(await visit.read(casesView), row, visit),
       leftOut: listLeftOutOfDraw(await visit.read(casesView), row.subject),
       rulesPath: await this.findRulesPath(visit, row),
       history: await this.loadSubjectHistory(visit, row),
@@ -183,7 +183,7 @@ export const correctionForm = commandForm(CorrectCaseStatement, {
   async subject(visit) {
     const key = visit.params['key'] ?? '';
     const row = await requireCase(visit);
-    const statements = listCaseStatements(await visit.read(casesView), row, visit.open);
+    const statements = listCaseStatements(await visit.read(casesView), row, visit);
     const { statement } = statements.find((one) => one.key === key) ?? notFound('statement', key);
     const details = describeReaders(visit, row.parties);
     return { ...(await loadCaseSubject(visit)), details, statement: statement ?? '' };

@@ -4,7 +4,7 @@ import { answerDeadline } from '#governance';
 import type { Task } from '#personal/my-page';
 import { casesView, listCases, judgesOf, findPartySpokenFor, type CaseRow, type CaseTables } from '#history/cases';
 import { correctionsView, listRemedyClosers, listTransfers, rosterOf } from '#custody';
-import { after, msOf } from '#kernel';
+import { after, msOf, type Viewer } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
 
@@ -20,9 +20,10 @@ const SALE_SHOWN_FOR = { days: 30 };
 const REMEDY_OVERDUE_AFTER = { days: 30 };
 
 /** Somebody who has corrected a statement since the reader last wrote, so that the reader's words may no longer fit. */
-function findCorrectorSince({ statement, wording }: CaseTables, id: string, reader: string | undefined) {
+function findCorrectorSince({ statement, wording }: CaseTables, id: string, viewer: Viewer) {
+  const { person: reader } = viewer;
   const written = [...statement.scan({ case: id })].map(({ key, by, at }) => {
-    const correctedAt = listWordings(wording, key).at(-1)?.at;
+    const correctedAt = listWordings(wording, key, viewer).at(-1)?.at;
     return { by, at: correctedAt ?? at, isCorrected: correctedAt !== undefined };
   });
   const own = written.filter(({ by }) => by === reader);
@@ -60,7 +61,7 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
       ? [...cases.statement.scan({ case: row.key })].some(({ by }) => by === viewer.person)
       : row.heard.includes(side);
   if (isHeard) {
-    const corrector = row.opinions.length === 0 ? findCorrectorSince(cases, row.key, viewer.person) : undefined;
+    const corrector = row.opinions.length === 0 ? findCorrectorSince(cases, row.key, viewer) : undefined;
     if (corrector === undefined) return undefined;
     const corrected = tasks.corrected({ name: visit.capitalisedName(corrector), subject: title });
     return { kind: 'corrected-statements', urgency: 'normal', href, title: corrected, action: tasks.reread };

@@ -46,6 +46,24 @@ function BulletListSection({ title, points }: { readonly title: string; readonly
   );
 }
 
+/** Afterwards nobody could tell what to search for, so this comes before the erasure. */
+function MentionsSection({ visit, person }: Props) {
+  const { mentions: words } = visit.words.erasure;
+  const name = visit.plainNameOf(person);
+  if (name === undefined) return null;
+  return (
+    <Section title={words.title}>
+      <p>{words.how}</p>
+      <p>
+        <ButtonLink variant="secondary" href={`/search?${new URLSearchParams({ q: name })}`}>
+          {words.search({ name })}
+        </ButtonLink>
+      </p>
+      <p class="soft">{words.notSearched}</p>
+    </Section>
+  );
+}
+
 /**
  * A form with one button. If `tick` is given, the user must first tick a box with that label, so that a stray tap
  * cannot trigger an irreversible step.
@@ -155,6 +173,7 @@ export function ErasurePage(props: Props) {
       {isOpen && props.loans}
       {isOpen && <BulletListSection title={words.goesTitle} points={words.goes} />}
       <BulletListSection title={words.staysTitle} points={words.stays} />
+      {isOpen && !visit.isPast && <MentionsSection {...props} />}
       {isOpen &&
         !visit.isPast &&
         (erasure?.state === 'requested' ? <DecideErasureSection {...props} /> : <RequestErasureSection {...props} />)}

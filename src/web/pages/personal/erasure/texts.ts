@@ -24,6 +24,12 @@ export const erasure = {
     'For members from a register, the link to their card number.',
     'Emails already sent, downloads, printouts and older backups. Ask whoever runs the service how long backups are kept.',
   ],
+  mentions: {
+    title: 'Where somebody typed the name',
+    how: 'Look for it before the erasure, and have it corrected. Readers then no longer see the earlier words. Proposals and approved minutes stay as they are.',
+    search: message<{ name: string }>('Search for “{name}”'),
+    notSearched: 'Comments are not searched. Nor are statements in disputes, incidents and reports.',
+  },
   own: {
     leaving: 'Your membership and your roles end as soon as you ask. Ballots you have cast still count.',
     how: 'A steward then carries out the erasure, which cannot be undone. Until then, you can withdraw your request.',

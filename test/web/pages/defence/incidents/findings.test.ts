@@ -239,11 +239,11 @@ describe('reopening', () => {
   });
 });
 
-test('an earlier moment has what members knew then, under a line that says how it ended', async () => {
+test('an earlier moment has a line that says how it ended, and does not bring the words back', async () => {
   const wilma = await town.representative(town.loom, 'Wilma');
   const { report, incident, before } = await agreedAccident('', { facility: town.loom });
   expect((await open(town.zara, incident + before)).text).toMatch(
-    /This turned out to be an accident\..*Suspected sabotage at Loom.*Petrovic/,
+    /^(?!.*(Petrovic|Rossi|Quispe)).*This turned out to be an accident\..*Suspected sabotage at Loom/,
   );
   expect((await open(wilma, report + before)).text).toMatch(/^(?!.*(Petrovic|Rossi)).*turned out to be an accident/);
   expect((await open(wilma, report)).text).toMatch(/^(?!.*(Petrovic|Rossi)).*Accident at Loom/);

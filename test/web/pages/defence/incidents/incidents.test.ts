@@ -121,8 +121,9 @@ test('a corrected closing note is shown and found, and a form that is out of dat
   const late = await kim.send(form, { ...fields, cause: 'Hail.' });
   expect(late.text).toMatch(/Saved in the meantime.*A cracked skylight.*Hail\./);
 
-  expect((await mara.open(path)).text).toMatch(
-    /Closed by Kim .* A cracked skylight\. Corrected by Zara .* Earlier wording, by Kim .* gutter\. Material lost Two/,
+  expect((await mara.open(path)).text).toMatch(/^(?!.*gutter).*A cracked skylight\. Corrected by Zara/);
+  expect((await kim.open(path)).text).toMatch(
+    /Closed by Kim .* A cracked skylight\. .*Corrected by Zara .* Earlier wording, by Kim .* gutter\. Material lost Two/,
   );
   expect((await mara.open('/search?q=skylight')).html).toContain(path);
   expect((await mara.open('/search?q=gutter')).html).not.toContain(path);

@@ -45,9 +45,10 @@ test('a correction keeps the witnesses and the state, and marks those who confir
     state: 'confirmed',
     statement: 'The valve is cut.',
     corroborators: { rows: [{ isOfEarlierWording: true }, { isOfEarlierWording: false }] },
-    wordings: [{ text: ACCUSATION }, { text: 'The valve is cut.' }],
+    wordings: [{ text: 'The valve is cut.' }],
   });
-  expect((await kim.open(incident)).text).toMatch(
+  expect((await kim.open(incident)).text).not.toContain('Ugo');
+  expect((await mara.open(incident)).text).toMatch(
     /Confirmed by Kim.*had an earlier wording then.*no longer stand.*Ugo/,
   );
   expect(await printoutOf(incident)).toContain('The valve is cut.');
@@ -68,12 +69,12 @@ test('withdrawn words reach no outsider and no printout, not even as of an earli
   }
   expect(await printoutOf(incident)).toMatch(/^(?!.*Ugo).*withdrew the words/s);
   expect((await kim.open(incident + before)).html).toMatch(/class="incident no-print".*Go back to today to print it/s);
-  expect(await town.reads(town.kim, path + before)).toMatchObject({ statement: ACCUSATION });
+  expect(await town.reads(town.kim, path + before)).toMatchObject({ statement: null });
   await town.does(town.mara, `PUT ${path}/statement`, { statement: 'The valve is cut.' });
   expect(await town.reads(operator, path)).toMatchObject({
     statement: 'The valve is cut.',
     isWithdrawn: false,
-    wordings: [],
+    wordings: [{ text: 'The valve is cut.' }],
   });
 });
 

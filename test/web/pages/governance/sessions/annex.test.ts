@@ -103,6 +103,6 @@ test('a corrected title is marked, as is a corrected name', async () => {
   await town.does(town.oren, `PUT /persons/${town.oren.id}/name`, { name: 'Oren Voss' });
   await town.passes({});
   expect((await zara.open(`${path}/minutes`)).text).toMatch(
-    /Minutes: Assembly .*The title was changed by Zara on .*Before, it read: “Asembly”.*Since then .*It now reads: Oren Voss\./,
+    /Minutes: Assembly .*The title was changed by Zara on .*Hidden from other readers: “Asembly”.*Since then .*It now reads: Oren Voss\./,
   );
 });

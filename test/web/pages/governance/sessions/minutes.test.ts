@@ -114,7 +114,7 @@ test('minutes that were corrected after a member opened them are not approved un
   const { status, text } = await mara.send(`${first}/approval`, stale);
   expect([status, text]).toEqual([409, expect.stringContaining('Read them again before you confirm.')]);
   expect(await textOf(mara, `${first}/minutes`)).toMatch(
-    /gate keys .*Changed by Zara on .*Before, it read: “Copy the shed keys \(responsible: Mara.*Struck out: Entered twice Struck out by Zara on/,
+    /^(?!.*(shed keys|Entered twice)).*gate keys .*Changed by Zara on .*Struck out: … Struck out by Zara on/,
   );
 });
 

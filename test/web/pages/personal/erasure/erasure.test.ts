@@ -121,6 +121,9 @@ describe('a member who asks for erasure', () => {
     expect((await phone.send(`${pageOf(marisol.id)}-request`)).location).toBe(pageOf(marisol.id));
     expect((await phone.open(pageOf(marisol.id))).text).toContain('Withdraw the request');
     expect((await marisol.reads('/my-page')).body.status).toBe('left');
+    expect((await zara.open(pageOf(marisol.id))).html).toMatch(
+      /href="\/search\?q=Marisol\+Quistgaard".*Comments are not searched/s,
+    );
     expect((await zara.open('/')).text).toContain('A request to erase Marisol Quistgaard is waiting');
     expect((await town.zara.reads('/events')).text).toContain('erasure-requested');
     expect((await (await town.member('Nils')).reads('/events')).text).not.toContain('erasure-requested');

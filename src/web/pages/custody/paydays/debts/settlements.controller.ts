@@ -42,6 +42,7 @@ export class DebtSettlementPages {
   @Form('', 'fresh')
   @ForLinkedPersons()
   async settle(@Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
+    if (!visit.actsAs('keeper', 'steward')) throw settlementRejections.MayNotSettleDebt();
     return this.forms.carryOut(await readSettlement(visit), acting, PREVIEW);
   }
 

@@ -100,7 +100,7 @@ export function AgreementPage({ visit, tables, agreement }: Props & { readonly a
   // A change would name whoever was to do it.
   const changes = isAgreed(row) ? text.changes.filter(({ subject }) => subject === row.key) : [];
   const marks = [
-    ...changes.map((one) => describeChange(voice, one, true)),
+    ...changes.map((one) => describeChange(voice, text, one, true)),
     ...describeObjections(
       voice,
       objections.filter(({ agreement }) => agreement === row.key),

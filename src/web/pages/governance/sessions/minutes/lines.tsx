@@ -9,6 +9,7 @@ export const voiceOf = (visit: Visit): Voice =>
   createVoice({
     language: visit.say.language,
     timeZone: visit.say.timeZone,
+    viewer: visit.viewer,
     isMember: maySee(visit.viewer, ['community']),
     nameOf: (person) => visit.nameOf(person),
     statementOf: ({ statement }) => visit.open(statement),
@@ -21,7 +22,7 @@ interface Props {
 }
 
 function LineOfMinutes({ visit, session, line, isReadOnly }: Props & { readonly line: Line }) {
-  const { kind, label, text, detail, agreement, objection } = line;
+  const { kind, label, text, detail, earlier, agreement, objection } = line;
   if (kind === 'fact') return <p class="fact">{text}</p>;
   if (kind === 'result')
     return (
@@ -38,6 +39,7 @@ function LineOfMinutes({ visit, session, line, isReadOnly }: Props & { readonly 
         <UserText as="span">{text}</UserText>
       )}
       {detail && <small> {detail}</small>}
+      {earlier && <UserText class="no-print">{earlier}</UserText>}
       {objection && objection.by === visit.viewer.person && !visit.isPast && !isReadOnly && (
         <ActionButton
           action={`/sessions/${session}/objections/${objection.objection}/withdrawal`}

@@ -125,13 +125,13 @@ export const minutes = {
   },
   correct: {
     title: 'Correct it',
-    consequence: 'The minutes keep the earlier words, and say who changed them and when.',
+    consequence: 'The minutes say who changed it and when. Readers no longer see the earlier words.',
     submit: 'Save the correction',
   },
   strike: {
     title: 'Strike out this agreement?',
     fields: {},
-    consequence: 'This is for one that was recorded by mistake. The minutes keep its words, and say who struck it out.',
+    consequence: 'This is for one that was recorded by mistake. The minutes say who struck it out. Readers no longer see its words.',
     submit: 'Strike it out',
   },
   enter: {
