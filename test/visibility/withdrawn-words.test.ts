@@ -102,7 +102,8 @@ test('a gathering loses its earlier title, and the announcements that were taken
 });
 
 test('the earlier words of a statement in a dispute are for its author and the judges', async () => {
-  const lot = await town.lot(await town.material(), town.community);
+  await town.does(town.kaito, 'POST /materials', { material: 'slate', name: 'Slate', dimension: 'mass' });
+  const lot = await town.lot('slate', town.community);
   const path = `/cases/${await town.makes(town.kaito, 'POST /cases', { lot, statement: 'Xavier cheated.' })}`;
   const { statements } = await town.reads<{ statements: { key: string }[] }>(town.kaito, path);
   await expectGone('Xavier', town.kaito, [path], () =>

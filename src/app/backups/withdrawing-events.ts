@@ -8,7 +8,7 @@ import type { AttemptReportEvent } from '#defence/siphoning';
 import { readStreamHistory, type StoredEvent } from '#event-log';
 import type { CommentEvent, DisputeEvent, MinutesEvent, SessionEvent } from '#governance';
 import { defined } from '#kernel';
-import type { Repeaters } from './revocations-file.ts';
+import type { Repeat, Repeaters } from './revocations-file.ts';
 
 type Withdrawing =
   | AttemptReportEvent
@@ -26,11 +26,11 @@ type Withdrawing =
 /** Sends the event's data as the command's fields, with `more` for those that have another name there. */
 const resend =
   <D extends object>(command: string, more?: (data: D) => object) =>
-  (data: D, { metadata: { actor, onBehalfOf } }: StoredEvent) => ({
+  (data: D, { metadata: { actor, onBehalfOf } }: StoredEvent): Repeat => ({
     command,
     actor,
     ...defined({ onBehalfOf }),
-    fields: { ...data, ...more?.(data) },
+    fields: Object.fromEntries(Object.entries({ ...data, ...more?.(data) })),
   });
 
 export const WITHDRAWING: Repeaters<Withdrawing> = {

@@ -59,7 +59,7 @@ export interface DecisionLoopParts {
   readonly log: EventLog;
   readonly catalogue: EventCatalogue;
   readonly views: Views;
-  readonly secrets: Pick<Secrets, 'key'>;
+  readonly secrets: Pick<Secrets, 'key' | 'open'>;
   readonly inquire: Inquire;
   readonly cache: StreamCache;
   readonly observer: ExecutorObserver;
