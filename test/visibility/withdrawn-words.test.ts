@@ -18,7 +18,8 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-const fetchText = async (who: Somebody, path: string) => (await fetch(town.url + path, { headers: bearer(who) })).text();
+const fetchText = async (who: Somebody, path: string) =>
+  (await fetch(town.url + path, { headers: bearer(who) })).text();
 const pageOf = async (who: Somebody, path: string) => (await browsers.get(who)!.open(path)).html;
 const asOf = (path: string, position: number) => `${path}${path.includes('?') ? '&' : '?'}asOf=${position}`;
 
@@ -102,7 +103,7 @@ test('a gathering loses its earlier title, and the announcements that were taken
 });
 
 test('the earlier words of a statement in a dispute are for its author and the judges', async () => {
-  await town.does(town.kaito, 'POST /materials', { material: 'slate', name: 'Slate', dimension: 'mass' });
+  await town.addsMaterial('slate');
   const lot = await town.lot('slate', town.community);
   const path = `/cases/${await town.makes(town.kaito, 'POST /cases', { lot, statement: 'Xavier cheated.' })}`;
   const { statements } = await town.reads<{ statements: { key: string }[] }>(town.kaito, path);

@@ -58,7 +58,9 @@ function toCommands(revocation: Revocation, { standing, executor, secrets }: Rep
       return [{ ...revocation, fields: { ...fields, code: withdrawalCode(secrets, String(fields['medium'])) } }];
     case 'RepeatSuspension': {
       const isReadable = openIfReadable(String(fields['reasons']), secrets) !== undefined;
-      return [isReadable ? revocation : { ...revocation, fields: { ...fields, reasons: secrets.seal(SYSTEM_ACTOR, '…') } }];
+      return [
+        isReadable ? revocation : { ...revocation, fields: { ...fields, reasons: secrets.seal(SYSTEM_ACTOR, '…') } },
+      ];
     }
     default:
       return [revocation];
@@ -79,7 +81,9 @@ async function send(
   await retryWhileUnavailable(() => executor.execute(sent)).catch((error: unknown) => {
     if (!(error instanceof Rejection) || error.status >= 500) throw error;
     if (!LEFT_IN.includes(error.name)) return;
-    const subject = ['person', 'story', 'documentary', 'page', 'comment', 'session'].map((one) => fields[one]).find(Boolean);
+    const subject = ['person', 'story', 'documentary', 'page', 'comment', 'session']
+      .map((one) => fields[one])
+      .find(Boolean);
     logger.warn({ command: name, subject, reason: error.message }, 'this was lost, and cannot be repeated');
   });
 }

@@ -117,7 +117,10 @@ const REPEATERS: Repeaters<Known> = {
 };
 
 const BY_STORED_NAME = new Map(
-  Object.entries({ ...REPEATERS, ...WITHDRAWING }).map(([type, repeater]) => [catalogue.describe(type).wire, repeater as Repeater<unknown>]),
+  Object.entries({ ...REPEATERS, ...WITHDRAWING }).map(([type, repeater]) => [
+    catalogue.describe(type).wire,
+    repeater as Repeater<unknown>,
+  ]),
 );
 
 export const REVOKING_EVENTS = [...BY_STORED_NAME.keys()];

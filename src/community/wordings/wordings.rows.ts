@@ -62,7 +62,9 @@ export function compareWordings<T extends object, W extends Wording>(
   judgesOf: (text: string) => readonly string[] = () => [],
 ) {
   function replacementOf(of: string): W | undefined {
-    const [then, now] = [past, present].map((table) => table.list({ where: { of }, order: 'newest', limit: 1 }).rows[0]);
+    const [then, now] = [past, present].map(
+      (table) => table.list({ where: { of }, order: 'newest', limit: 1 }).rows[0],
+    );
     return !then || then.key === now?.key || mayReadWithdrawn(viewer, [then.by, ...judgesOf(of)]) ? undefined : now;
   }
   const list = (asked: WordingsAsked) => (replacementOf(asked.where.of) ? present : past).list(asked);

@@ -83,7 +83,9 @@ export const breachesView = view<BreachEvent | BreachRecorded | BreachCorrected 
   tables,
   withoutWithdrawn: (past, present, { person }) => ({
     breach: redactRows(past.breach, (row) =>
-      row.enteredBy !== person && present.breach.get(row.key)?.state === 'withdrawn' ? { ...row, explanation: null } : row,
+      row.enteredBy !== person && present.breach.get(row.key)?.state === 'withdrawn'
+        ? { ...row, explanation: null }
+        : row,
     ),
   }),
   project: {

@@ -76,12 +76,10 @@ export const noteWithdrawalDecider = decider<NoteEvent, Written>()({
       if (notes[note]?.by !== by) return refuse(incidentRejections.NotYourNote());
       return accept<NoteEvent>(
         { type: 'IncidentNoteWithdrawn', data: { incident, note: Number(note), by } },
-        ...quoting.map(
-          ({ sabotage, facility }): NoteEvent => ({
-            type: 'SabotageStatementWithdrawn',
-            data: { sabotage, by, ...defined({ facility }) },
-          }),
-        ),
+        ...quoting.map(({ sabotage, facility }): NoteEvent => ({
+          type: 'SabotageStatementWithdrawn',
+          data: { sabotage, by, ...defined({ facility }) },
+        })),
       );
     },
   },

@@ -180,7 +180,9 @@ export const siphoningView = view<SiphoningEvent>()({
   version: 5,
   tables: siphoningTables,
   withoutWithdrawn: (past, present, { person }) => ({
-    report: redactRows(past.report, (row) => (row.reporter === person || present.report.get(row.key) ? row : undefined)),
+    report: redactRows(past.report, (row) =>
+      row.reporter === person || present.report.get(row.key) ? row : undefined,
+    ),
   }),
   project: {
     CommunityFounded({ data }, rows) {

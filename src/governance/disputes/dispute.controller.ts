@@ -97,10 +97,7 @@ export class DisputeController {
 
   @Put(':dispute/answers')
   @ForLinkedPersons()
-  @Describes(
-    'Correct your answer in a dispute',
-    'Possible until an arbiter gives an opinion. See `wordings`.',
-  )
+  @Describes('Correct your answer in a dispute', 'Possible until an arbiter gives an opinion. See `wordings`.')
   @Rejects('NoSuchDispute', 'NoAnswerToCorrect', 'DisputeSettled', 'HeardAlready', 'TooManyCorrections')
   correctSide(@Command(CorrectDisputeAnswer) command: CorrectDisputeAnswer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

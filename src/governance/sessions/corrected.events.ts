@@ -10,7 +10,9 @@ import { noteKey } from './sessions.tables.ts';
 const keepHeadings = trackWords<SessionEvent>('session-words', ({ type, data }) => {
   if (type === 'SessionTitleCorrected') return [[data.session, [data.title]]];
   if (type !== 'AgendaRevised') return [];
-  return data.agenda.flatMap((item): Rewording[] => ('words' in item ? [[noteKey(data.session, item), [item.words]]] : []));
+  return data.agenda.flatMap((item): Rewording[] =>
+    'words' in item ? [[noteKey(data.session, item), [item.words]]] : [],
+  );
 });
 
 const keepOutcomes = trackWords<MinutesEvent>('minutes-words', ({ type, data }) => {

@@ -76,11 +76,15 @@ export const casesView = view<CaseEvent | RemedyEvent>()({
   version: 8,
   tables,
   withoutWithdrawn(past, present, viewer) {
-    const judgesOf = (statement: string) => present.case.require(present.statement.require(statement).case).judges ?? [];
+    const judgesOf = (statement: string) =>
+      present.case.require(present.statement.require(statement).case).judges ?? [];
     const { replacementOf, wordings } = compareWordings(past.wording, present.wording, viewer, judgesOf);
     return {
       wording: wordings,
-      statement: redactRows(past.statement, (row) => ({ ...row, statement: replacementOf(row.key)?.text ?? row.statement })),
+      statement: redactRows(past.statement, (row) => ({
+        ...row,
+        statement: replacementOf(row.key)?.text ?? row.statement,
+      })),
     };
   },
   project: {

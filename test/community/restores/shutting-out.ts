@@ -260,7 +260,11 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
 
   async 'comments that were withdrawn, edited or hidden'(stage) {
     const { zara, oren, iva, makes, does } = stage.town;
-    const proposal = await makes(iva, 'POST /proposals', { title: 'Tea', prose: 'Hot.', measure: { kind: 'resolution' } });
+    const proposal = await makes(iva, 'POST /proposals', {
+      title: 'Tea',
+      prose: 'Hot.',
+      measure: { kind: 'resolution' },
+    });
     const path = `/proposals/${proposal}/comments`;
     await does(iva, `POST /proposals/${proposal}/submission`);
     const comment = async () => `${path}/${await makes(oren, `POST ${path}`, { text: 'Rui steals.' })}`;
@@ -297,7 +301,8 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
   async 'corrected minutes'(stage) {
     const { zara, oren, makes, does } = stage.town;
     const path = `/sessions/${await makes(zara, 'POST /sessions/past', { title: 'On Uma', heldOn: '2147-02-01' })}`;
-    const agree = async () => `${path}/agreements/${await makes(zara, `POST ${path}/agreements`, { text: 'Uma pays' })}`;
+    const agree = async () =>
+      `${path}/agreements/${await makes(zara, `POST ${path}/agreements`, { text: 'Uma pays' })}`;
     const [corrected, struck] = [await agree(), await agree()];
     return {
       async shut() {

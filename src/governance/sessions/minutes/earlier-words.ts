@@ -64,7 +64,9 @@ export function withoutEarlierWords(past: Sessions, present: Sessions, viewer: V
         words: findPresentWords(now, { of: 'item', subject: row.key.replace(/.*\//, '') }) ?? row.words,
       })),
     ),
-    note: redactRows(past.note, (row) => redact(row, row.session, () => ({ note: present.note.require(row.key).note }))),
+    note: redactRows(past.note, (row) =>
+      redact(row, row.session, () => ({ note: present.note.require(row.key).note })),
+    ),
     agreement: redactRows(past.agreement, (row) =>
       redact(row, row.session, (now) => ({
         text: wordsOfAgreement(now, row.key),

@@ -22,8 +22,7 @@ export const defence = {
   },
   correct: {
     title: 'Correct my report',
-    consequence:
-      'Witnesses and photos stay. Only you, auditors and arbiters can still read the earlier wording.',
+    consequence: 'Witnesses and photos stay. Only you, auditors and arbiters can still read the earlier wording.',
     submit: 'Save the correction',
   },
   withdraw: {

@@ -156,7 +156,8 @@ export const incidents = {
   },
   correct: {
     title: 'Correct the closing note',
-    consequence: 'The incident stays closed, and nobody is alerted. Only its author, auditors and arbiters can still read the earlier wording.',
+    consequence:
+      'The incident stays closed, and nobody is alerted. Only its author, auditors and arbiters can still read the earlier wording.',
     submit: 'Save the correction',
   },
   outcome: {

@@ -14,9 +14,7 @@ const ROWS = 10;
 
 @Controller('sabotage')
 export class SabotageListPages {
-  constructor(
-    private readonly pages: Pages,
-  ) {}
+  constructor(private readonly pages: Pages) {}
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {

@@ -73,7 +73,11 @@ async function findPartInVote(visit: Visit, proposal: string, { findings }: Sele
 }
 
 /** Every member reads these names and objections in the minutes, and only a member has the file at all. */
-const findPartInMeeting = async (visit: Visit, session: string, { findings: { meeting }, entries }: Selection): Promise<Part> => ({
+const findPartInMeeting = async (
+  visit: Visit,
+  session: string,
+  { findings: { meeting }, entries }: Selection,
+): Promise<Part> => ({
   hearings: [],
   others: [...listIdsInMinutes(meeting), ...entries.map(({ actor }) => actor)],
   objections: meeting?.objections.filter(({ withdrawn }) => !withdrawn) ?? [],

@@ -51,7 +51,9 @@ describe('a dispute', () => {
     const { text } = await mara.open(dispute);
     expect(text).toMatch(/Iva .* Two <b>tellers<\/b> were cousins\. .* Mara .* I saw it too\./);
     expect(text).toMatch(/^(?!.*It went too fast).*Corrected by Iva/);
-    expect((await iva.open(dispute)).text).toMatch(/Earlier wording, by Iva .* It went too fast\. Says that at least one/);
+    expect((await iva.open(dispute)).text).toMatch(
+      /Earlier wording, by Iva .* It went too fast\. Says that at least one/,
+    );
     expect(text).toContain('Kim has not given an opinion yet.');
     expect(text).not.toMatch(/Join this dispute|Give my opinion/);
   });

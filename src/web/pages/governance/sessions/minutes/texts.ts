@@ -131,7 +131,8 @@ export const minutes = {
   strike: {
     title: 'Strike out this agreement?',
     fields: {},
-    consequence: 'This is for one that was recorded by mistake. The minutes say who struck it out. Readers no longer see its words.',
+    consequence:
+      'This is for one that was recorded by mistake. The minutes say who struck it out. Readers no longer see its words.',
     submit: 'Strike it out',
   },
   enter: {
