@@ -16,6 +16,13 @@ export type Rewording = readonly [subject: string, texts: readonly (string | und
 /** The last rewording of each subject. All sessions share one stream, so there can be many. */
 type Latest = Buckets<Readonly<Record<string, { readonly position: number; readonly texts: Rewording[1] }>>>;
 
+const withRewordings = (before: Latest, rewordings: readonly Rewording[], position: number): Latest =>
+  rewordings.reduce(
+    (latest, [subject, texts]) =>
+      withBucket(latest, subject, { ...bucketOf(latest, subject), [subject]: { position, texts } }),
+    before,
+  );
+
 /** Returns the text if it still stands, and otherwise `WITHDRAWN`. */
 export type Keep = (text: string) => string;
 
@@ -27,12 +34,11 @@ export function trackWords<E extends Event>(name: string, listRewordings: (event
   const fold: Fold<E, Latest> = {
     name,
     initial: emptyBuckets({}),
-    evolve: (state, event) =>
-      listRewordings(event as E).reduce(
-        (latest, [subject, texts]) =>
-          withBucket(latest, subject, { ...bucketOf(latest, subject), [subject]: { position: event.position, texts } }),
-        state,
-      ),
+    evolve(state, event) {
+      const rewordings = listRewordings(event as E);
+      if (rewordings.length > 0) return withRewordings(state, rewordings, event.position);
+      return state;
+    },
   };
   return (load: LoadState, stream: string, subject: string, position: number): Keep => {
     const latest = bucketOf(load(fold, stream), subject)[subject];

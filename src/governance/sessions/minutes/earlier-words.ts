@@ -23,7 +23,8 @@ export function findPresentWords(text: Text, { of, subject }: Pick<Change, 'of' 
   return item && 'words' in item ? item.words : undefined;
 }
 
-function withPresentSubject<I extends AgendaItem>(now: Text, item: I): I {
+/** An agreement has a copy of its item, which may have been reworded since. */
+export function withPresentSubject<I extends AgendaItem>(now: Text, item: I): I {
   const id = itemIdOf(item);
   const words = findPresentWords(now, { of: 'item', subject: id });
   return words === undefined || ('words' in item && item.words === words) ? item : { ...item, id, words };
@@ -68,10 +69,7 @@ export function withoutEarlierWords(past: Sessions, present: Sessions, viewer: V
       redact(row, row.session, () => ({ note: present.note.require(row.key).note })),
     ),
     agreement: redactRows(past.agreement, (row) =>
-      redact(row, row.session, (now) => ({
-        text: wordsOfAgreement(now, row.key),
-        item: row.item && withPresentSubject(now, row.item),
-      })),
+      redact(row, row.session, (now) => ({ text: wordsOfAgreement(now, row.key) })),
     ),
     objection: redactRows(past.objection, (row) =>
       row.by === viewer.person || present.objection.get(row.key) ? row : undefined,

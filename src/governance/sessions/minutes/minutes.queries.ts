@@ -17,6 +17,7 @@ import { presenceKey } from '../../voting/presence.rows.ts';
 import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
+import { withPresentSubject } from './earlier-words.ts';
 import type { minutesTables } from './minutes.rows.ts';
 import { approvingOf, type Approving } from './shortfall.ts';
 import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp, heldAtOf } from './text.ts';
@@ -86,11 +87,11 @@ export const writtenOf = (tables: SessionTables, session: string): Pick<Minutes,
 /** An agreement with what a reader needs to weigh it: whether its minutes are approved, and how it came on record. */
 export function withStanding<Row extends AgreementRow>(tables: SessionTables, row: Row) {
   const { approvedIn, approvedBy, approvalLacks } = tables.minutes.require(row.session);
-  const { entered } = tables.text.require(row.session).text;
+  const { text } = tables.text.require(row.session);
   const changed = [...tables.change.scan({ subject: row.key })].findLast(({ change }) => change.isLate)?.change;
   const instantOrNull = (stamp: Stamp | undefined) => (stamp ? instantOf(stamp.time) : null);
-  const dates = { enteredAt: instantOrNull(entered), changedAt: instantOrNull(changed) };
-  return { ...row, approvedIn, approvedBy, approvalLacks, ...dates };
+  const dates = { enteredAt: instantOrNull(text.entered), changedAt: instantOrNull(changed) };
+  return { ...row, item: row.item && withPresentSubject(text, row.item), approvedIn, approvedBy, approvalLacks, ...dates };
 }
 
 /**

@@ -143,7 +143,7 @@ test('the author can correct the reason for a false alarm, and an unchanged form
   expect((await rana.send(form, { ...fields, reason: 'It was smoke.' })).status).toBe(404);
 
   await mara.send(form, { ...fields, reason: 'It was fog.' });
-  expect((await kim.open(path)).text).toMatch(
+  expect((await mara.open(path)).text).toMatch(
     /False alarm.*How it ended Closed by Mara .* It was fog\. Correct this Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
   );
 });
