@@ -147,7 +147,7 @@ test('minutes that are corrected before their approval say that they were, but n
   const { summary } = verifyCaseFile(Buffer.from(passedOn), await keyShownTo(browsers.get(mira)!), catalogue);
   expect(passedOn).not.toContain('Yolanda');
   expect(summary.findings.meeting?.text.changes.filter(({ of }) => of === 'note')).toHaveLength(2);
-  const proofFor = (who: Somebody) => fetchText(who, `/proofs/${String(noted.body['position'])}`);
+  const proofFor = (who: Somebody) => fetchText(who, `/record/proofs/${String(noted.body['position'])}`);
   const contentsOf = (proof: string) => Buffer.from(/^extra (.*)/m.exec(proof)?.[1] ?? '', 'base64').toString();
   expect(contentsOf(await proofFor(anke))).toContain('Yolanda');
   expect([await proofFor(mira), contentsOf(await proofFor(mira))]).toEqual([

@@ -10,36 +10,21 @@ import {
   type LoadState,
 } from '#kernel';
 
-/** All the texts that a subject has after an event. */
-export type Rewording = readonly [subject: string, texts: readonly (string | undefined)[]];
+type Texts = readonly (string | undefined)[];
 
 /** The last rewording of each subject. All sessions share one stream, so there can be many. */
-type Latest = Buckets<Readonly<Record<string, { readonly position: number; readonly texts: Rewording[1] }>>>;
+type Rewordings = Buckets<Readonly<Record<string, { readonly position: number; readonly texts: Texts }>>>;
 
-const withRewordings = (before: Latest, rewordings: readonly Rewording[], position: number): Latest =>
-  rewordings.reduce(
-    (latest, [subject, texts]) =>
-      withBucket(latest, subject, { ...bucketOf(latest, subject), [subject]: { position, texts } }),
-    before,
-  );
+/** @param texts all that the subject has from this log position on */
+export const reword = (state: Rewordings, position: number, subject: string, texts: Texts): Rewordings =>
+  withBucket(state, subject, { ...bucketOf(state, subject), [subject]: { position, texts } });
 
 /** Returns the text if it still stands, and otherwise `WITHDRAWN`. */
 export type Keep = (text: string) => string;
 
-/**
- * Returns a function that gives the `Keep` for the texts that a subject had at a log position.
- * @param name the name of the fold
- */
-export function trackWords<E extends Event>(name: string, listRewordings: (event: E) => readonly Rewording[]) {
-  const fold: Fold<E, Latest> = {
-    name,
-    initial: emptyBuckets({}),
-    evolve(state, event) {
-      const rewordings = listRewordings(event as E);
-      if (rewordings.length > 0) return withRewordings(state, rewordings, event.position);
-      return state;
-    },
-  };
+/** Returns a function that gives the `Keep` for the texts that a subject had at a log position. */
+export function trackWords<E extends Event>(rewordings: Omit<Fold<E, Rewordings>, 'initial'>) {
+  const fold: Fold<E, Rewordings> = { ...rewordings, initial: emptyBuckets({}) };
   return (load: LoadState, stream: string, subject: string, position: number): Keep => {
     const latest = bucketOf(load(fold, stream), subject)[subject];
     return (text) => (!latest || latest.position <= position || latest.texts.includes(text) ? text : WITHDRAWN);

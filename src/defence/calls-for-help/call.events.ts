@@ -1,5 +1,5 @@
 // The events of a call for help. Only members see them, and none of them holds the code of the call's link.
-import { trackWords } from '#community';
+import { reword, trackWords } from '#community';
 import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -72,9 +72,13 @@ export type CallEvent =
     >
   | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;
 
-const keepCallWords = trackWords<CallEvent>('call-words', ({ type, data }) =>
-  type === 'CallForHelpChanged' ? [[data.call, [data.title, data.message]]] : [],
-);
+const keepCallWords = trackWords<CallEvent>({
+  name: 'call-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'CallForHelpChanged') return reword(state, position, data.call, [data.title, data.message]);
+    return state;
+  },
+});
 
 function withoutWithdrawn({ data: { call, title, message }, position }: Placed<OfCall & Appeal>, load: LoadState) {
   const keep = keepCallWords(load, callStream(call), call, position);

@@ -1,5 +1,5 @@
 // The events of a gathering. They are public, like its programme.
-import { trackWords, type Keep } from '#community';
+import { reword, trackWords, type Keep } from '#community';
 import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 
 export const gatheringStream = (id: string): string => `gathering-${id}`;
@@ -49,10 +49,16 @@ export type GatheringEvent =
   | Event<'AnnouncementPosted', OfGathering & { readonly announcement: string; readonly text: string }>
   | Event<'AnnouncementTakenDown', OfGathering & { readonly announcement: string }>;
 
-const keepGatheringWords = trackWords<GatheringEvent>('gathering-words', ({ type, data }) => {
-  if (type === 'AnnouncementTakenDown') return [[data.announcement, []]];
-  if (type !== 'GatheringChanged') return [];
-  return [[data.gathering, [data.title, data.description, ...data.programme.map(({ title }) => title)]]];
+const keepGatheringWords = trackWords<GatheringEvent>({
+  name: 'gathering-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'AnnouncementTakenDown') return reword(state, position, data.announcement, []);
+    if (type === 'GatheringChanged') {
+      const programme = data.programme.map(({ title }) => title);
+      return reword(state, position, data.gathering, [data.title, data.description, ...programme]);
+    }
+    return state;
+  },
 });
 
 export const keepProgramme = (programme: readonly ProgrammeItem[], keep: Keep): ProgrammeItem[] =>

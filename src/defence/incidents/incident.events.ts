@@ -1,5 +1,5 @@
 // The events of an incident: the alarms that open or join it, its place, notes, and its closing. Only members see them.
-import { trackWords } from '#community';
+import { reword, trackWords } from '#community';
 import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -182,11 +182,14 @@ export type IncidentEvent =
   /** An accident or a false alarm is in doubt again. Nobody is alerted. */
   | Event<'IncidentReopened', { readonly incident: string; readonly by: string }>;
 
-const keepClosingWords = trackWords<IncidentEvent>('closing-words', ({ type, data }) =>
-  type === 'IncidentClosed' || type === 'ClosingNoteCorrected'
-    ? [[data.incident, [data.cause, data.lost, data.change]]]
-    : [],
-);
+const keepClosingWords = trackWords<IncidentEvent>({
+  name: 'closing-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'IncidentClosed' || type === 'ClosingNoteCorrected')
+      return reword(state, position, data.incident, [data.cause, data.lost, data.change]);
+    return state;
+  },
+});
 
 function withoutEarlierNote({ data, position }: Placed<ClosingNote & { readonly incident: string }>, load: LoadState) {
   const { incident, cause, lost, change } = data;

@@ -1,5 +1,5 @@
 // The events of an incident's countdown and tasks, and of who is coming. Only members see them.
-import { trackWords } from '#community';
+import { reword, trackWords } from '#community';
 import { describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
@@ -87,9 +87,13 @@ export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | Respond
 
 const visibility = 'community';
 
-const keepTaskWords = trackWords<ResponseEvent>('task-words', ({ type, data }) =>
-  type === 'IncidentTaskCorrected' ? [[data.task, [data.title]]] : [],
-);
+const keepTaskWords = trackWords<ResponseEvent>({
+  name: 'task-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'IncidentTaskCorrected') return reword(state, position, data.task, [data.title]);
+    return state;
+  },
+});
 
 const withoutWithdrawn = ({ data: { incident, task, title }, position }: Placed<OfTask>, load: LoadState) => ({
   title: keepTaskWords(load, responseStream(incident), task, position)(title),

@@ -1,5 +1,5 @@
 // Adds to the events of sessions and minutes which of their words are left out once they are corrected or struck out.
-import { trackWords, type Rewording } from '#community';
+import { reword, trackWords } from '#community';
 import { defined, type EventDescriptions, type Fold, type LoadState, type Placed } from '#kernel';
 import { itemIdOf } from './agenda.ts';
 import { keepsEarlierWords } from './minutes/earlier-words.ts';
@@ -7,19 +7,27 @@ import { minutesEvents, minutesStream, type MinutesEvent } from './minutes/minut
 import { sessionEvents, SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './session.events.ts';
 import { noteKey } from './sessions.tables.ts';
 
-const keepHeadings = trackWords<SessionEvent>('session-words', ({ type, data }) => {
-  if (type === 'SessionTitleCorrected') return [[data.session, [data.title]]];
-  if (type !== 'AgendaRevised') return [];
-  return data.agenda.flatMap((item): Rewording[] =>
-    'words' in item ? [[noteKey(data.session, item), [item.words]]] : [],
-  );
+const keepHeadings = trackWords<SessionEvent>({
+  name: 'session-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'SessionTitleCorrected') return reword(state, position, data.session, [data.title]);
+    if (type === 'AgendaRevised')
+      return data.agenda
+        .filter((item) => 'words' in item)
+        .reduce((latest, item) => reword(latest, position, noteKey(data.session, item), [item.words]), state);
+    return state;
+  },
 });
 
-const keepOutcomes = trackWords<MinutesEvent>('minutes-words', ({ type, data }) => {
-  // Before 1.1, an item had no id, and a proposal had a note for each of its revisions.
-  if (type === 'ItemNoted' && data.item.id !== undefined) return [[data.item.id, [data.note]]];
-  if (type === 'AgreementCorrected') return [[data.agreement, [data.text]]];
-  return type === 'AgreementStruck' ? [[data.agreement, []]] : [];
+const keepOutcomes = trackWords<MinutesEvent>({
+  name: 'minutes-words',
+  evolve(state, { type, data, position }) {
+    // Before 1.1, an item had no id, and a proposal had a note for each of its revisions.
+    if (type === 'ItemNoted' && data.item.id !== undefined) return reword(state, position, data.item.id, [data.note]);
+    if (type === 'AgreementCorrected') return reword(state, position, data.agreement, [data.text]);
+    if (type === 'AgreementStruck') return reword(state, position, data.agreement, []);
+    return state;
+  },
 });
 
 const approvedWithEarlierWords: Fold<MinutesEvent, boolean> = {

@@ -300,7 +300,8 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
 
   async 'corrected minutes'(stage) {
     const { zara, oren, makes, does } = stage.town;
-    const path = `/sessions/${await makes(zara, 'POST /sessions/past', { title: 'On Uma', heldOn: '2147-02-01' })}`;
+    const meeting = { title: 'On Uma', heldOn: '2147-02-01', agreements: [{ text: 'Sweep' }] };
+    const path = `/sessions/${await makes(zara, 'POST /sessions/past', meeting)}`;
     const agree = async () =>
       `${path}/agreements/${await makes(zara, `POST ${path}/agreements`, { text: 'Uma pays' })}`;
     const [corrected, struck] = [await agree(), await agree()];

@@ -91,7 +91,14 @@ export function withStanding<Row extends AgreementRow>(tables: SessionTables, ro
   const changed = [...tables.change.scan({ subject: row.key })].findLast(({ change }) => change.isLate)?.change;
   const instantOrNull = (stamp: Stamp | undefined) => (stamp ? instantOf(stamp.time) : null);
   const dates = { enteredAt: instantOrNull(text.entered), changedAt: instantOrNull(changed) };
-  return { ...row, item: row.item && withPresentSubject(text, row.item), approvedIn, approvedBy, approvalLacks, ...dates };
+  return {
+    ...row,
+    item: row.item && withPresentSubject(text, row.item),
+    approvedIn,
+    approvedBy,
+    approvalLacks,
+    ...dates,
+  };
 }
 
 /**
