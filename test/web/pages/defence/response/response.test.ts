@@ -115,7 +115,7 @@ describe('a task', () => {
     expect((await mara.open(path)).text).toContain('Shut the valve Nobody yet.');
   });
 
-  test('is corrected by any member, and keeps its taker, its deadline and its earlier wording', async () => {
+  test('is corrected by any member, and keeps its taker, its deadline and, for its author, its earlier wording', async () => {
     const { path } = await alarmAt('Wash house');
     const task = await added(path, 'Open the blue tap');
     await mara.send(`${task}/take`, { minutes: '10' });
@@ -131,7 +131,7 @@ describe('a task', () => {
     await town.does(town.kim, `POST ${path}/closure`, { cause: 'Air in the pipe.' });
     await town.does(town.mara, `PUT ${task}`, { title: 'Open both taps' });
     expect((await kim.open(path)).text).toMatch(
-      /Open both taps Done\. Kim.* Corrected by Mara .* by Zara .* the red tap .* by Kim .* the blue tap/,
+      /Open both taps Done\. Kim.* Corrected by Mara (?!.*red tap).* by Kim .* the blue tap/,
     );
     expect(await refusalOf(town.rana, `PUT ${task}`, { title: 'Leave it' })).toBe('MayNotRespond');
   });
