@@ -87,7 +87,8 @@ export interface VisitFacts {
   readonly materialName?: ((code: string) => string | undefined) | undefined;
   /** The last log position at a time, in milliseconds since the epoch. */
   readonly positionAt: (time: number) => number;
-  readonly read: <T extends Tables>(view: View<T>, position: number | 'present') => Promise<ReaderOf<T>>;
+  /** On a page of the past, `reader` does not get the words that have been withdrawn since. */
+  readonly read: <T extends Tables>(view: View<T>, at: number | 'present', reader?: Viewer) => Promise<ReaderOf<T>>;
 }
 
 export class Visit {
@@ -205,7 +206,7 @@ export class Visit {
   }
 
   private async readAt<T extends Tables>(view: View<T>, position: number | 'present'): Promise<ReaderOf<T>> {
-    const tables = await this.facts.read(view, position);
+    const tables = await this.facts.read(view, position, this.viewer);
     return view.name === communityView.name ? { ...tables, ...this.limitParties(tables as CommunityTables) } : tables;
   }
 

@@ -121,8 +121,9 @@ test('a corrected closing note is shown and found, and a form that is out of dat
   const late = await kim.send(form, { ...fields, cause: 'Hail.' });
   expect(late.text).toMatch(/Saved in the meantime.*A cracked skylight.*Hail\./);
 
-  expect((await mara.open(path)).text).toMatch(
-    /Closed by Kim .* A cracked skylight\. Corrected by Zara .* Earlier wording, by Kim .* gutter\. Material lost Two/,
+  expect((await mara.open(path)).text).toMatch(/^(?!.*gutter).*A cracked skylight\. Corrected by Zara/);
+  expect((await kim.open(path)).text).toMatch(
+    /Closed by Kim .* A cracked skylight\. .*Corrected by Zara .* Earlier wording, by Kim .* gutter\. Material lost Two/,
   );
   expect((await mara.open('/search?q=skylight')).html).toContain(path);
   expect((await mara.open('/search?q=gutter')).html).not.toContain(path);
@@ -142,7 +143,7 @@ test('the author can correct the reason for a false alarm, and an unchanged form
   expect((await rana.send(form, { ...fields, reason: 'It was smoke.' })).status).toBe(404);
 
   await mara.send(form, { ...fields, reason: 'It was fog.' });
-  expect((await kim.open(path)).text).toMatch(
+  expect((await mara.open(path)).text).toMatch(
     /False alarm.*How it ended Closed by Mara .* It was fog\. Correct this Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
   );
 });
