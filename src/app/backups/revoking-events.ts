@@ -9,6 +9,7 @@ import {
   type AccessKeyRevoked,
   type CharterEvent,
   type ContactEvent,
+  type EvidenceEvent,
   type InvitationEvent,
   type MembershipEvent,
   type PartyEvent,
@@ -18,6 +19,7 @@ import {
   type SignInEvent,
 } from '#community';
 import type { StoredEvent } from '#event-log';
+import type { ProposalEvent } from '#governance';
 import { instantOf, SYSTEM_ACTOR } from '#kernel';
 import type { CalendarAddressEvent } from '#personal/my-page';
 import { catalogue } from '#registry.ts';
@@ -30,6 +32,7 @@ type Known =
   | CharterEvent
   | ContactEvent
   | DocumentaryEvent
+  | EvidenceEvent
   | InvitationEvent
   | LiveEvent
   | MediumEvent
@@ -38,6 +41,7 @@ type Known =
   | PersonErased
   | PersonEvent
   | PhoneEvent
+  | ProposalEvent
   | SignInEvent
   | StoryEvent;
 
@@ -102,6 +106,8 @@ const REPEATERS: Repeaters<Known> = {
   PartyExpelled: ({ party, proposal }) => send('RepeatPartyExpulsion', { party, proposal }),
 
   PersonErased: ({ person }) => send('OrderErasure', { person }),
+  AttachmentRemoved: (data, { metadata }) => send('RemoveAttachment', data, metadata.actor),
+  EvidenceDeleted: (data) => send('DeleteEvidence', data),
   MediumWithdrawn: (data, { metadata }) => send('WithdrawMedium', data, metadata.actor),
   StoryWithdrawn: (data, { metadata }) => send('WithdrawStory', data, metadata.actor),
   // If the correction is lost too, the published text is one of the withdrawn versions.

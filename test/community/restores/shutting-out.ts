@@ -1,6 +1,9 @@
 // Every way of shutting somebody out, or of taking something from view, as people do it.
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { CONTACT_KEY, deriveContactCode } from '#community';
+import { attachmentIdOf } from '#governance/deliberation/attachment.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { addPicture } from '../../chronicle/media/pictures.ts';
 import type { Somebody } from '../../support/person.ts';
@@ -9,6 +12,7 @@ import { call, dataOf } from '../../support/requests.ts';
 import type { ServiceHere } from '../../support/service.ts';
 import { newPin, SharedBrowser } from '../../support/shared-phone.ts';
 import type { TestTown } from '../../support/town.ts';
+import { until } from '../../support/until.ts';
 
 export interface Stage {
   readonly town: TestTown;
@@ -235,6 +239,33 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
         town.does({ id: '', token: await stage.here().operatorToken() }, 'POST /erasures', { person: pia.id }),
       isOpen: async () =>
         (await shows(stage, town.zara, `/members/${pia.id}`, 'Pia')) || answers(stage, pia, '/my-page'),
+    };
+  },
+
+  async 'a removed attachment'(stage) {
+    const { town } = stage;
+    const { hash } = (await town.oren.brings('A payslip', 'text/plain')).body as { hash: string };
+    const text = { title: 'A scale', prose: 'See the offer.', measure: { kind: 'resolution' } };
+    const proposal = await town.makes(town.oren, 'POST /proposals', text);
+    const path = `/proposals/${proposal}/attachments`;
+    await town.does(town.oren, `POST ${path}`, { hash, name: 'Offer.txt' });
+    return {
+      shut: () => town.does(town.oren, `DELETE ${path}/${attachmentIdOf(proposal, hash)}`),
+      isOpen: () => answers(stage, town.iva, `/evidence/${hash}`),
+    };
+  },
+
+  async 'an erased person’s file'(stage) {
+    const { town } = stage;
+    const una = await town.member('Una');
+    const { hash } = (await una.brings('An identity card', 'text/plain')).body as { hash: string };
+    const isStored = () => existsSync(join(stage.here().data, 'evidence', hash.slice(0, 2), hash));
+    return {
+      async shut() {
+        await town.does({ id: '', token: await stage.here().operatorToken() }, 'POST /erasures', { person: una.id });
+        await until(() => !isStored());
+      },
+      isOpen: () => Promise.resolve(isStored()),
     };
   },
 
