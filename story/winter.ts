@@ -44,6 +44,7 @@ export function founding(s: Script): void {
     showOfHands: true,
     holds: true,
     council: { decides: ['resolutions'], reading: { hours: 6 }, voting: { hours: 24 } },
+    privateDecisions: false,
     publicity: { totals: true, outflows: true, names: true, pictures: true },
     // The river rises faster than people read.
     emergency: {

@@ -113,7 +113,9 @@ export type { UnsealingEvent } from './privacy/unsealing.ts';
 export type { Certificate, Counted, Extended } from './proposal-state/certificate.ts';
 export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
 export { generateTitle, hasGeneratedTitle, inMood, type NameOf } from './proposal-state/generated-titles.ts';
-export { isAccusation, isVoterOrSubject } from './proposal-state/involvement.ts';
+export { isVoterOrSubject } from './proposal-state/involvement.ts';
+export { findCopiedProposal } from './proposal-state/origin.ts';
+export { isKeptToMembers } from './sessions/kept-to-members.ts';
 export { PENDING_STATES, type ProposalState } from './proposal-state/machine.ts';
 export {
   decidedTextOf,

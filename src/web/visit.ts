@@ -17,19 +17,7 @@ import { documentariesView, listFixedReports, type DocumentaryTables, type Repor
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
 import { applyAnswers, phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
-import {
-  instantOf,
-  maySee,
-  msOf,
-  type Instant,
-  type Quantity,
-  type Rejection,
-  type Role,
-  type Unit,
-  type Viewer,
-  dayOf,
-  readsCommunity,
-} from '#kernel';
+import { instantOf, maySee, msOf, defined, type Instant, type Quantity, type Rejection, type Role, type Unit, type Viewer, dayOf, readsCommunity } from '#kernel';
 import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
@@ -181,7 +169,9 @@ export class Visit {
   /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
     const { decisionsArePublic = false, totalsArePublic = false, outflowsArePublic = false } = this.viewer;
-    const viewer = { ...PUBLIC, decisionsArePublic, totalsArePublic, outflowsArePublic };
+    const { decisionsOpenedAt, isKeptToMembers } = this.viewer;
+    const kept = defined({ decisionsOpenedAt, isKeptToMembers });
+    const viewer = { ...PUBLIC, ...kept, decisionsArePublic, totalsArePublic, outflowsArePublic };
     return new Visit({ ...this.facts, viewer, signIn: undefined });
   }
 

@@ -104,7 +104,7 @@ function* founding({ members, sealedName, rules }: HistorySize): Generator<Chapt
         firstFounder: first,
         firstFounderName: sealedName,
         founderInvitations: [],
-        rules: { ...FOUNDING_RULES, ...rules },
+        rules: { ...FOUNDING_RULES, privateDecisions: false, ...rules },
       },
     },
     ...founders.map((person) => ({ type: 'CharterAccepted', data: { person, certificate: 1 } }) as const),

@@ -28,7 +28,7 @@ outcome() { look /proposals/$1 | jq -c '[.state, .outcome, (.certificate | .yes,
 later $((24 * 365 * 30))
 rule() { echo '{"quorum":{"n":1,"d":3},"threshold":{"n":2,"d":3,"strict":false},"floor":{"n":0,"d":1}}'; }
 founded=$(api POST /community $(bin/biolithic token --first-founder 2> /dev/null) '{"name":"Ebbing","timeZone":"Europe/London","language":"en","founderName":"Zara","founders":3,
-  "charterText":"We decide together.","rules":{"reading":{"hours":1},"voting":{"days":1},"canvass":{"days":2},"token":{"days":365},"delegation":{"allowed":true},
+  "charterText":"We decide together.","rules":{"privateDecisions":false,"reading":{"hours":1},"voting":{"days":1},"canvass":{"days":2},"token":{"days":365},"delegation":{"allowed":true},
   "contest":{"ordinary":{"days":2}},"disputes":{"arbiters":1,"ruling":{"days":2}},"timelock":{"ordinary":{"days":3}},
   "veto":{"guardians":1,"grounds":["unlawful"],"window":{"days":2},"override":'$(rule)'},
   "emergency":{"conveners":["steward"],"notice":{"hours":1},"every":{"days":1},"presence":{"n":1,"d":2},"voting":{"hours":1},"decision":'$(rule)',"effect":{"days":7}}}}')

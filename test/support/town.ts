@@ -76,8 +76,9 @@ export class TestTown {
         charterText: 'What we reclaim is ours.',
         founderName,
         founders: 3,
-        // One steward admits here, so that a test gets a member with one request.
-        rules: { admission: 1, ...rules },
+        // One steward admits here, so that a test gets a member with one request. Many tests read decisions as a
+        // visitor. With `privateDecisions: undefined`, the town chooses nothing.
+        rules: { admission: 1, privateDecisions: false, ...rules },
       },
     });
     const { community, firstFounder } = dataOf(founding) as { community: string; firstFounder: string };

@@ -20,11 +20,12 @@ async function accuse(measure: object) {
 async function findLeaks(proposal: string, session: string): Promise<string[]> {
   await h.passes({});
   const own = ['', '/comments', '/revisions', '/recount'].map((part) => `/proposals/${proposal}${part}`);
-  const meeting = ['', '/minutes', '/screen'].map((part) => `/sessions/${session}${part}`);
+  const meeting = ['', '/agenda', '/minutes', '/screen'].map((part) => `/sessions/${session}${part}`);
   const files = [`/case-files/vote/${proposal}`, `/case-files/meeting/${session}`];
   const lists = ['/', '/proposals', '/proposals.csv', '/record?limit=100', '/search?q=took', '/events?limit=1000'];
+  const agreed = ['/agreements', '/sessions.csv', '/proposals?show=decided'];
   const leaks = [];
-  for (const path of [...own, ...meeting, ...files, ...lists]) {
+  for (const path of [...own, ...meeting, ...files, ...lists, ...agreed]) {
     const headers = [{}, { authorization: `Bearer ${h.rana.token}` }];
     const data = await Promise.all(headers.map(async (one) => (await fetch(h.url + path, { headers: one })).text()));
     if ([(await new Browser(h.url).open(path)).html, ...data].some((body) => body.includes('Quince'))) leaks.push(path);
@@ -33,7 +34,7 @@ async function findLeaks(proposal: string, session: string): Promise<string[]> {
 }
 
 test.each(['recall-role', 'expel-member'])(
-  'no outsider reads a proposal to %s, before or after its vote',
+  'no outsider reads a proposal to %s, or the minutes on it, before or after its vote',
   async (kind) => {
     const proposal = await accuse({ kind, person: h.paz.id, ...(kind === 'recall-role' && { role: 'steward' }) });
     const called = { title: 'Meeting', place: 'Hall', beginsAt: h.in({ days: 8 }), proposals: [proposal] };
@@ -41,6 +42,12 @@ test.each(['recall-role', 'expel-member'])(
     expect(await findLeaks(proposal, session)).toEqual([]);
     await h.passes({ days: 8 });
     await h.does(h.zara, `POST /sessions/${session}/opening`);
+    await h.does(h.zara, `POST /sessions/${session}/notes`, { item: 1, note: 'Quince denies that he took it.' });
+    const agreed = { item: 1, text: 'Quince brings back what he took.' };
+    const agreement = await h.makes(h.zara, `POST /sessions/${session}/agreements`, agreed);
+    await h.does(h.zara, `PUT /sessions/${session}/agreements/${agreement}`, { text: 'Quince pays for what he took.' });
+    await h.refuses('NotFound', h.anybody, `GET /agreements/${agreement}?waitFor=${await h.head()}`);
+    expect(await h.sees(h.rui, `/sessions/${session}/minutes`)).toMatch(/Quince denies.*Quince pays/);
     await h.votes(await h.opens(proposal), h.members);
     await h.does(h.zara, `POST /sessions/${session}/close`);
     for (const days of [1, 5]) await h.passes({ days });

@@ -8,7 +8,7 @@ import { call, positionOf } from '../support/requests.ts';
 import { bearer, follow } from '../support/sse.ts';
 import { addSentinel, readUpTo } from '../support/published.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
-import { foundTown } from '../support/town-builders.ts';
+import { foundTown, openTown } from '../support/town-builders.ts';
 import { addCast, CAST_RULES, FOUNDER_NAMES, type TownWithCast } from '../support/town-with-cast.ts';
 
 const MARK = 'Quibblewort';
@@ -22,6 +22,7 @@ let resolution: string;
 let quoted: string;
 let aboutMeridian: string;
 let afterExpulsion: string;
+let earlyReport: string;
 let expelled: Somebody;
 /** A position at which decisions were still public. */
 let whilePublic: number;
@@ -49,6 +50,9 @@ beforeAll(async () => {
   expelled = await town.member('Leander Gone');
   quoted = await enacts('A result worth a story');
   await enacts('Copper stays', { kind: 'adopt-protocol', protocol: 'copper', clauses: [] });
+  const year = town.in({}).slice(0, 4);
+  const period = { from: `${year}-01-01`, to: `${year}-12-31` };
+  earlyReport = await makes(chio, 'POST /documentaries', { title: 'So far', ...period });
   resolution = await enacts(marked('We pay Mira'));
   await enacts(marked('Rally'), { kind: 'mandate-rally', purpose: MARK, place: MARK, until: town.in({ days: 60 }) });
   const discussed = await town.admitted(marked('Discussed'));
@@ -64,6 +68,7 @@ beforeAll(async () => {
   await town.passes({ days: 1 });
   await does(zara, `POST /sessions/${held}/opening`);
   await does(zara, `POST /sessions/${held}/notes`, { item: 1, note: marked('Oren brings it.') });
+  const agreement = await makes(zara, `POST /sessions/${held}/agreements`, { text: marked('Bowls'), who: oren.id });
   whilePublic = head();
 
   await enacts(marked('Go private'), setting(true));
@@ -76,19 +81,18 @@ beforeAll(async () => {
     quote: { kind: 'vote', subject: quoted, position: head() },
   });
   await does(chio, `POST /stories/${story}/publication`, { byline: 'Chio' });
-  const year = town.in({}).slice(0, 4);
-  const period = { from: `${year}-01-01`, to: `${year}-12-31` };
   const documentary = await makes(chio, 'POST /documentaries', { title: 'The year', stories: [story], ...period });
   await town.readsAll(mira, '/proposals', '/record');
   ids = {
     proposal: [resolution, discussed, afterExpulsion],
     session: [held, ahead],
+    agreement: [agreement],
     comment: [comment],
     amendment: [amendment],
     revision: ['1'],
     protocol: ['copper'],
     story: [story],
-    documentary: [documentary],
+    documentary: [earlyReport, documentary],
     position: Array.from({ length: head() }, (_, i) => String(i + 1)),
   };
 });
@@ -105,7 +109,7 @@ async function readablePaths(): Promise<string[]> {
     method === 'get' && path !== '/feed' ? path : [],
   );
   const downloads = ['/case-files/vote/{proposal}', '/proposals.csv', '/sessions.csv', '/resolutions.csv'];
-  const searches = [`/proposals?search=${MARK}&limit=1`, '/record?about={proposal}', '/record?about={session}'];
+  const searches = [`/proposals?search=${MARK}&limit=1`, '/record?about={proposal}', '/record?about={session}', '/documentaries/{documentary}/report'];
   return [...documented, ...downloads, ...searches, '/events?limit=10000'].flatMap(fillIn);
 }
 
@@ -118,8 +122,8 @@ async function pathsWithMark(who: Pick<Somebody, 'token'>): Promise<string[]> {
 }
 
 /** Follows links from the front page, and returns the pages that show the mark. It opens a few pages of each kind. */
-async function pagesWithMark(browser: Browser): Promise<string[]> {
-  const queue = new Set(['/', '/?wall', `/?asOf=${whilePublic}`, '/proposals?all=1', '/protocols/copper/share']);
+async function pagesWithMark(browser: Browser, ...starts: string[]): Promise<string[]> {
+  const queue = new Set([...starts, '/', '/?wall', `/?asOf=${whilePublic}`, '/proposals?all=1', '/protocols/copper/share']);
   const opened = new Map<string, number>();
   const found: string[] = [];
   for (const path of queue) {
@@ -181,6 +185,11 @@ describe('while decisions are kept to members', () => {
     expect(await textAt(town.anybody, `/stories/${ids['story']![0]}`)).toContain('A result worth a story');
   });
 
+  test('a report keeps the votes that were public when it was published', async () => {
+    const { text } = await new Browser(town.url).open(`/documentaries/${earlyReport}/report`);
+    expect(text).toContain('A result worth a story');
+  });
+
   test('an expelled member still reads the votes whose roll they were on, but no later one', async () => {
     const { rows } = await town.reads<{ rows: { key: string }[] }>(expelled, '/proposals');
     expect(rows.map(({ key }) => key)).toContain(resolution);
@@ -215,25 +224,117 @@ describe('while decisions are kept to members', () => {
   });
 });
 
-test('a vote to go public says that it publishes the past, and does; an open feed follows the charter', async () => {
-  const feed = await follow(`${town.url}/feed?after=${head()}`, {});
-  try {
-    const proposal = await town.frozen('Go public', setting(false));
-    const { text } = await (await browserOf(town.service, town.mira.id)).open(`/proposals/${proposal}`);
-    expect(text).toMatch(/That includes the earlier ones.*Your vote/);
-    await town.does(town.oren, `POST /proposals/${proposal}/comments`, { text: 'Said in private.' });
-    const whilePrivate = await readUpTo(feed, await addSentinel(town));
-    expect(whilePrivate.filter(({ type }) => type.startsWith('governance.proposal'))).toEqual([]);
+describe('once decisions are opened up again', () => {
+  let idea: string;
+  let pending: string;
+  let opening: string;
+  let fresh: string;
+  let meeting: string;
+  let series: string;
+  /** The types of the events on a visitor's feed, which was opened while decisions were private. */
+  let heard: { whilePrivate: string[]; later: string[] };
 
-    await town.votes(proposal);
-    await town.passes({ days: 2 });
-    expect(await town.reads(town.anybody, `/proposals/${resolution}`)).toMatchObject({ title: marked('We pay Mira') });
-    expect(await textAt(town.anybody, `/proposals/${proposal}/comments`)).toContain('Said in private.');
-    await town.admitted('In the open');
-    const later = await readUpTo(feed, await addSentinel(town));
-    expect(later.map(({ type }) => type)).toContain('governance.proposal-admitted.v1');
+  async function openUp(): Promise<void> {
+    const feed = await follow(`${town.url}/feed?after=${head()}`, {});
+    const readTypes = async () => (await readUpTo(feed, await addSentinel(town))).map(({ type }) => type);
+    try {
+      opening = await town.frozen(marked('Go public'), setting(false));
+      const whilePrivate = await readTypes();
+      await town.votes(opening);
+      await town.passes({ days: 2 });
+      fresh = await town.admitted('In the open', { kind: 'resolution', ends: resolution });
+      heard = { whilePrivate, later: await readTypes() };
+    } finally {
+      feed.close();
+    }
+  }
+
+  /** A public meeting takes up a private proposal, private minutes and a private agreement. */
+  async function meetInPublic(): Promise<string[]> {
+    const { zara, oren, mira, makes, does } = town;
+    const [[held], [old]] = [ids['session']!, ids['agreement']!];
+    meeting = await makes(zara, 'POST /sessions', { title: 'Open day', place: 'Hall', proposals: [pending, fresh] });
+    const at = `/sessions/${meeting}`;
+    await does(zara, `POST ${at}/opening`);
+    for (const one of [oren, mira]) await does(one, `PUT ${at}/presence`, {});
+    const { revision } = await town.reads(mira, `/sessions/${held}/approval`);
+    await does(mira, `POST /sessions/${held}/approval`, { approvedIn: meeting, revision });
+    await does(zara, `POST ${at}/notes`, { itemId: pending, note: marked('Still in doubt.') });
+    await does(zara, `POST ${at}/notes`, { itemId: fresh, note: 'All agree.' });
+    const replaces = { session: held, agreement: old };
+    const open = await makes(zara, `POST ${at}/agreements`, { itemId: fresh, text: 'Cups will do.', replaces });
+    const kept = await makes(zara, `POST ${at}/agreements`, { itemId: pending, text: marked('Ask'), who: oren.id });
+    await does(zara, `PUT ${at}/agreements/${kept}`, { text: marked('Ask again'), who: oren.id });
+    return [open, kept];
+  }
+
+  beforeAll(async () => {
+    const { zara, mira, oren, makes, does } = town;
+    idea = await town.drafted(marked('An idea'));
+    pending = await town.admitted(marked('Tin'), { kind: 'adopt-protocol', protocol: 'tin', clauses: [] });
+    const weekly = { title: marked('Weekly'), place: MARK, items: [{ words: MARK }], repeats: 'weekly' };
+    const first = await makes(zara, 'POST /sessions', { ...weekly, beginsAt: town.in({ days: 4 }) });
+    await openUp();
+    await town.passes({ days: 3 });
+    series = String((await town.reads(mira, `/sessions/${first}`))['followedBy']);
+    await does(mira, `POST /proposals/${idea}/submission`);
+    await does(zara, `POST /proposals/${idea}/admission`);
+    await does(oren, `POST /proposals/${pending}/comments`, { text: marked('Said later.') });
+    const agreements = await meetInPublic();
+    await town.readsAll(mira, '/proposals', '/sessions', '/record');
+    ids['proposal']?.push(idea, pending, opening, fresh);
+    ids['session']?.push(series, meeting);
+    ids['agreement']?.push(...agreements);
+    ids['position'] = Array.from({ length: head() }, (_, i) => String(i + 1));
+  });
+
+  test('a visitor finds no earlier word on any route, now or in the past', async () => {
+    expect(await pathsWithMark(town.anybody)).toEqual([]);
+  });
+
+  test('nor on any page, although a member does', async () => {
+    const ofMeeting = ['', '/minutes'].map((part) => `/sessions/${meeting}${part}`);
+    const starts = [...ofMeeting, `/proposals/${fresh}`, `/agreements/${ids['agreement']?.[1]}`, '/dashboard'];
+    const searches = ['Weekly', 'doubt', 'Ask', 'Tin', 'Bowls'].map((word) => `/search?q=${word}`);
+    expect(await pagesWithMark(new Browser(town.url), ...starts, ...searches, '/sessions/new')).toEqual([]);
+    for (const path of [...starts, ...searches]) expect(await textAt(town.mira, path, 'text/html')).toContain(MARK);
+  });
+
+  test('what is begun afterwards is public, and an open feed follows the charter', async () => {
+    expect(await textAt(town.anybody, `/sessions/${meeting}/minutes`)).toMatch(/In the open.*All agree.*Cups/s);
+    expect(await town.reads(town.anybody, '/agreements')).toMatchObject({ rows: [{ text: 'Cups will do.' }] });
+    expect(heard.whilePrivate.filter((type) => type.startsWith('governance.proposal'))).toEqual([]);
+    expect(heard.later.filter((type) => type.startsWith('governance.proposal'))).toEqual([
+      'governance.proposal-admitted.v1',
+    ]);
+  });
+
+  test('no cursor and no count gives an earlier proposal away', async () => {
+    const { rows, next, total } = await town.reads(town.anybody, '/proposals?limit=1');
+    expect({ rows, next, total }).toEqual({ rows: [expect.objectContaining({ key: fresh })], total: 1 });
+    expect(await town.reads(town.anybody, `/proposals?limit=1&search=${MARK}`)).not.toHaveProperty('next');
+    const { rows: votes } = await town.reads<{ rows: { amount: string }[] }>(town.anybody, '/series?measure=votes');
+    expect(new Set(votes.map(({ amount }) => amount))).toEqual(new Set(['0']));
+  });
+
+  test('a form says that its text will be public only where it will', async () => {
+    const browser = await browserOf(town.service, town.zara.id);
+    const countNotes = async (path: string) => (await browser.open(path)).text.split('will be public').length - 1;
+    expect(await countNotes(`/proposals/${fresh}`)).toBeGreaterThan(0);
+    expect(await countNotes(`/proposals/${pending}`)).toBe(0);
+    expect(await countNotes(`/sessions/${series}`)).toBe(0);
+    expect(await countNotes(`/sessions/${meeting}/agreements?item=${fresh}`)).toBe(1);
+    expect(await countNotes(`/sessions/${meeting}/agreements?item=${pending}`)).toBe(0);
+  });
+});
+
+test('a community that has chosen nothing keeps its minutes to members', async () => {
+  const own = await openTown({ rules: { privateDecisions: undefined } });
+  try {
+    const session = await own.makes(own.zara, 'POST /sessions', { title: 'Round', place: 'Hall' });
+    await own.refuses('DecisionsArePrivate', own.anybody, `GET /sessions/${session}/minutes`);
+    expect((await new Browser(own.url).open('/charter')).text).toContain('Only members can read proposals');
   } finally {
-    feed.close();
-    await enacts('Go private again', setting(true));
+    await own.close();
   }
 });

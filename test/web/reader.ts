@@ -21,7 +21,7 @@ const founded = (timeZone: string, rules: Partial<typeof FOUNDING_RULES>): Chart
     charterText: 'What we reclaim is ours.',
     firstFounder: 'zara',
     firstFounderName: 'Zara',
-    rules: { ...FOUNDING_RULES, ...rules },
+    rules: { ...FOUNDING_RULES, privateDecisions: false, ...rules },
     founderInvitations: [{ invitation: 'second', codeHash: 'h', expiresAt: after(NOON, { days: 14 }) }],
   },
 });

@@ -15,7 +15,7 @@ import {
   RouteSettings,
   TokenVerifier,
 } from '#engine/http/opening';
-import { isAccusation, isVoterOrSubject } from '#governance';
+import { isKeptToMembers, isVoterOrSubject } from '#governance';
 import { ApiReference, CallerStanding, ClockGate, ExampleCast, LocalIssuer, PracticeCopy, PublicUrl } from '#http';
 import { Outbound } from '#outbound';
 import { catalogue } from '#registry.ts';
@@ -87,7 +87,7 @@ export const httpProviders = [
     Standing,
     [SendingParts],
     ({ log, executor, clock }) =>
-      new Standing(log, executor.folds, clock, { isInvolved: isVoterOrSubject, isAccusation }),
+      new Standing(log, executor.folds, clock, { isInvolved: isVoterOrSubject, isKeptToMembers }),
   ),
   provide(CallerStanding, [Standing], (standing) => standing),
   provide(Issuers, [SendingParts], createIssuers),

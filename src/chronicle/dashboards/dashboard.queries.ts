@@ -61,7 +61,7 @@ async function readComparison(read: ReadView, scope: Scope, shown: Dashboard): P
     kind,
     custody: shown.custody && (await readCustodyTotals(read, scope, period, shown.custody.unit)),
     keptFromOutsiders: shown.keptFromOutsiders && wasFounded ? countKept(readRefusals(defence, scope, [period])) : null,
-    turnout: shown.votes && showVotes(countVotes(governance, [period], scope.timeZone)).turnout,
+    turnout: shown.votes && showVotes(countVotes(governance, [period], scope.timeZone, scope.clearance.includes)).turnout,
   };
 }
 
@@ -69,14 +69,14 @@ async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
   const { period, today, timeZone, foundedOn, recordsFrom, step, steps, material = null } = scope;
   const about = { ...period, timeZone, today, foundedOn, recordsFrom, material, step, steps };
   if (!hasBegun(about)) return { ...about, ...NO_FIGURES };
-  const { everything, totals, decisions } = scope.clearance;
+  const { everything, totals, decisions, includes } = scope.clearance;
   const [people, governance, defence, siphoning] = await Promise.all([
     read(communityView),
     read(protocolStatusView),
     read(defenceLogView),
     read(siphoningView),
   ]);
-  const courses = listProtocolCourses(governance);
+  const courses = listProtocolCourses(governance, includes);
   const refusals = countRefusals(defence, people, scope);
   const breaches = everything ? await readBreachAmounts(read) : null;
   const sumBreaches = (rule: string) =>
@@ -95,7 +95,7 @@ async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
     protocols,
     ...refusals.totals,
     reportedAttempts: everything && isWhole ? counted(countReportedAttempts(siphoning, steps)) : null,
-    votes: decisions && isWhole ? showVotes(countVotes(governance, steps, timeZone)) : null,
+    votes: decisions && isWhole ? showVotes(countVotes(governance, steps, timeZone, includes)) : null,
     sabotageReports: everything && isWhole ? showSabotage(defence, people, scope) : null,
     comparison: null,
   };

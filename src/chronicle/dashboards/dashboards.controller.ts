@@ -23,7 +23,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
+import { dayOf, msOf, STEPS, defined, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '#runtime';
 import type { CourseRef } from '#governance';
@@ -123,7 +123,7 @@ export class DashboardsController {
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
     const query = { measure, period, today, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
-    return timeDependentAnswer(position, { rows: await readSeries(read, query) });
+    return timeDependentAnswer(position, { rows: await readSeries(read, { ...query, ...defined({ includes: clearance.includes }) }) });
   }
 
   @Get('dashboard')

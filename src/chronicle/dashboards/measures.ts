@@ -54,7 +54,7 @@ interface Definition {
     read: ReadView,
     steps: readonly Period[],
     byParty: boolean,
-    filter: FigureFilter,
+    filter: FigureFilter & Pick<Clearance, 'includes'>,
   ) => Promise<(Part[] | null)[]>;
 }
 
@@ -104,18 +104,18 @@ const refusals = (count: typeof countSiphonAttempts): Definition => ({
 
 const undivided = (
   needs: keyof Clearance,
-  count: (read: ReadView, steps: readonly Period[]) => Promise<(number | null)[]>,
+  count: (read: ReadView, steps: readonly Period[], includes: Clearance['includes']) => Promise<(number | null)[]>,
 ): Definition => ({
   dimensions: [],
   needs,
-  read: async (read, steps) =>
-    (await count(read, steps)).map((amount) => (amount === null ? null : [{ amount: String(amount) }])),
+  read: async (read, steps, _, { includes }) =>
+    (await count(read, steps, includes)).map((amount) => (amount === null ? null : [{ amount: String(amount) }])),
 });
 
 const ofVotes = (figure: (votes: VoteCount) => number | null): Definition =>
-  undivided('decisions', async (read, steps) => {
+  undivided('decisions', async (read, steps, includes) => {
     const timeZone = readCommunity(await read(communityView))?.timeZone ?? 'UTC';
-    return countVotes(await read(protocolStatusView), steps, timeZone).map(figure);
+    return countVotes(await read(protocolStatusView), steps, timeZone, includes).map(figure);
   });
 
 const COUNTS: Readonly<Record<Exclude<Measure, MaterialMeasure>, Definition>> = {

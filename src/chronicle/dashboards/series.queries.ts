@@ -18,7 +18,7 @@ import {
 import { cutAtToday } from './periods.ts';
 import { dashboardRejections, MAX_ROWS } from './rejections.ts';
 
-export interface SeriesQuery extends Partial<Record<Dimension, string | undefined>> {
+export interface SeriesQuery extends Partial<Record<Dimension, string | undefined>>, Pick<Clearance, 'includes'> {
   readonly measure: Measure;
   readonly period: Period;
   readonly today: Day;

@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { communityView, PUBLIC, readCommunity } from '#community';
 import { mandatesView, protocolStatusView } from '#governance';
 import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views, Viewing } from '#http';
-import { msOf, type Viewer } from '#kernel';
+import { msOf, isDecisionPublic, type Viewer } from '#kernel';
 import { PRESENT } from '#runtime';
 import { PublishedStories, storiesView } from '../stories/index.ts';
 import { MAX_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
@@ -24,7 +24,7 @@ export class BulletinController {
   )
   @Answers('Bulletin', bulletin)
   @Rejects('NotFound')
-  async read(@Reading() at: Reading, @Viewing() { decisionsArePublic }: Viewer) {
+  async read(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const { name } = readCommunity(tables) ?? notFound('community', 'community');
     const then = { asOf: position, waitFor: position };
@@ -40,7 +40,9 @@ export class BulletinController {
     }));
     const { tables: storiesNow } = await this.views.read(storiesView, PRESENT);
     const { rows: stories } = new PublishedStories(storyTables, storiesNow, PUBLIC).list({ limit: MAX_ITEMS });
-    const rallies = decisionsArePublic ? mandates.rally.list({ order: 'newest', limit: MAX_ITEMS }).rows : [];
+    const rallies = mandates.rally
+      .list({ order: 'newest', limit: MAX_ITEMS })
+      .rows.filter(({ key }) => isDecisionPublic(viewer, key));
     return answer(position, {
       name,
       rules: latestHeadlines(rules),

@@ -33,6 +33,7 @@ import { applyHoldEvent, type Hold, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import { applyResolutionEvent, NO_RESOLUTIONS, type ResolutionEvent, type Resolutions } from './resolution.ts';
+import { decisionsArePublic } from './publicity.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
 import { bodyOf, type Body, type ByCouncil } from './body.ts';
@@ -92,6 +93,8 @@ export type Charter =
       readonly language: string;
       readonly charterText: string;
       readonly rules: Rules;
+      /** The log position at which a vote last made decisions public. */
+      readonly decisionsOpenedAt?: number;
       readonly firstFounder: string;
       readonly firstFounderName: Encrypted;
       readonly foundersAreKeepers?: true;
@@ -214,11 +217,15 @@ const recordChangeByProposal = (
 
 const changeRules = (
   state: FoundedCharter,
-  { rules, proposal, charterRevision }: Extract<CharterEvent, { type: 'RulesChanged' }>['data'],
+  { data: { rules, proposal, charterRevision }, position }: Recorded<Extract<CharterEvent, { type: 'RulesChanged' }>>,
 ): FoundedCharter =>
   settingsChangedBy(rules, state.rules).reduce<FoundedCharter>(
     (changed, setting) => markPartChanged(changed, `setting ${setting}`, charterRevision, proposal),
-    { ...recordChangeByProposal(state, proposal, 'rules', charterRevision), rules },
+    {
+      ...recordChangeByProposal(state, proposal, 'rules', charterRevision),
+      rules,
+      ...(decisionsArePublic(rules) && !decisionsArePublic(state.rules) && { decisionsOpenedAt: position }),
+    },
   );
 
 const removeProtocol = (state: FoundedCharter, protocol: string): FoundedCharter => ({
@@ -333,7 +340,7 @@ function applyCharterEvent(
     case 'CommunityInForce':
       return { ...state, status: 'in-force' };
     case 'RulesChanged':
-      return changeRules(state, event.data);
+      return changeRules(state, event);
     case 'CharterTextChanged': {
       const { proposal, charterText, charterRevision } = event.data;
       return { ...recordChangeByProposal(state, proposal, 'text', charterRevision), charterText };

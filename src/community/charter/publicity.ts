@@ -21,9 +21,9 @@ export const publicityOf = (community: { readonly rules: { readonly publicity?: 
 
 export const areOutflowsPublic = ({ totals, outflows = false }: Publicity): boolean => totals && outflows;
 
-/** Whether anybody may read proposals, votes and sessions. The charter can keep them to members. */
+/** Whether anybody may read new proposals, votes and sessions. Only if the charter says so. */
 export const decisionsArePublic = ({ privateDecisions }: { readonly privateDecisions?: boolean }): boolean =>
-  !privateDecisions;
+  privateDecisions === false;
 
 /** The audience of an event about an admitted proposal. It depends on `privateDecisions`. */
 export const proposalReaders = ({ proposal }: { readonly proposal: string }) => [{ decision: proposal }] as const;

@@ -415,8 +415,8 @@ export class StatedRules {
   readonly publicity?: StatedPublicity;
 
   @Doc(
-    'Whether proposals, comments, results, resolutions, agendas and minutes are visible only to members. Off by ' +
-      'default. Turning it off publishes the past ones too.',
+    'Whether proposals, comments, results, resolutions, agendas and minutes are visible only to members. On by ' +
+      'default. Turning it off publishes only the proposals and sessions that are begun afterwards.',
   )
   @Optional()
   @IsBoolean()

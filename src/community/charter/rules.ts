@@ -112,7 +112,7 @@ export interface Rules extends EnactmentRules {
   readonly holds?: boolean;
   /** What may be shown to the public. By default, nothing. */
   readonly publicity?: Publicity;
-  /** Whether proposals, votes and sessions are kept to members. Off by default. */
+  /** Whether proposals, votes and sessions are kept to members. On by default. */
   readonly privateDecisions?: boolean;
 }
 
@@ -219,7 +219,7 @@ function normaliseRules({
   enteredBallots = false,
   holds = false,
   publicity = NOTHING_PUBLIC,
-  privateDecisions = false,
+  privateDecisions = true,
   ...durations
 }: Rules): object {
   const normaliseDecisionRule = ({ quorum, turnout = { n: 0, d: 1 }, threshold, floor }: DecisionRule): unknown[] => [

@@ -2,7 +2,7 @@
 // are.
 import type { EventLog } from '#event-log';
 import { edgeRejections, type CallerStanding, type Identity } from '#http';
-import { instantOf, OPERATOR, readsCommunity, type Clock, type Viewer } from '#kernel';
+import { instantOf, OPERATOR, readsCommunity, defined, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts';
 import { isLinked, person, resolvePersonOfIdentity, personStream } from '../directory/person.ts';
@@ -14,7 +14,7 @@ import { areOutflowsPublic, decisionsArePublic, publicityOf } from '../charter/p
 interface ProposalChecks {
   /** Whether a non-member is on its roll, or its subject. */
   isInvolved(viewer: Somebody, proposal: string, load: LoadNow): boolean;
-  isAccusation(proposal: string, load: LoadNow): boolean;
+  isKeptToMembers(decision: string, part: string | undefined, openedAt: number | undefined, load: LoadNow): boolean;
 }
 
 export class Standing implements CallerStanding {
@@ -124,20 +124,19 @@ export class Standing implements CallerStanding {
   /** The viewer for filtering responses. An undefined id means the public. */
   viewerOf(id: string | undefined): Viewer {
     const self = this.load(charter, CHARTER_STREAM);
+    const openedAt = self.status !== 'absent' && decisionsArePublic(self.rules) ? self.decisionsOpenedAt : undefined;
     const viewer = {
       ...loadViewer(id, this.load, instantOf(this.clock.now())),
       decisionsArePublic: self.status === 'absent' || decisionsArePublic(self.rules),
+      ...defined({ decisionsOpenedAt: openedAt }),
+      isKeptToMembers: (decision: string, part?: string) =>
+        this.proposals.isKeptToMembers(decision, part, openedAt, this.load),
       totalsArePublic: self.status !== 'absent' && publicityOf(self).totals,
       outflowsArePublic: self.status !== 'absent' && areOutflowsPublic(publicityOf(self)),
     };
-    if (readsCommunity(viewer)) return viewer;
-    const outsider = {
-      ...viewer,
-      isAccusation: (proposal: string) => this.proposals.isAccusation(proposal, this.load),
-    };
-    if (id === undefined || !viewer.linked) return outsider;
+    if (readsCommunity(viewer) || id === undefined || !viewer.linked) return viewer;
     return {
-      ...outsider,
+      ...viewer,
       isInvolvedIn: (proposal) => this.proposals.isInvolved({ ...viewer, person: id }, proposal, this.load),
     };
   }

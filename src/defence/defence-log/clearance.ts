@@ -1,5 +1,5 @@
 // Which figures a reader may see.
-import { maySee, seesAllDecisions, type Viewer } from '#kernel';
+import { hasPrivatePast, isDecisionPublic, maySee, seesAllDecisions, type Viewer } from '#kernel';
 
 export interface Clearance {
   /** Every figure, also by party. Members, auditors and access keys have it. */
@@ -12,6 +12,8 @@ export interface Clearance {
   readonly outflows: boolean;
   /** Proposals and votes. Protocols that have been in force are always public. */
   readonly decisions: boolean;
+  /** If decisions were opened up later: whether the figures and timelines may include a proposal. */
+  readonly includes?: (proposal: string) => boolean;
 }
 
 export function clearanceOf(viewer: Viewer): Clearance {
@@ -23,5 +25,6 @@ export function clearanceOf(viewer: Viewer): Clearance {
     totals: everything || viewer.totalsArePublic === true,
     outflows: everything || viewer.outflowsArePublic === true,
     decisions: everything || seesAllDecisions(viewer),
+    ...(!everything && hasPrivatePast(viewer) && { includes: (proposal: string) => isDecisionPublic(viewer, proposal) }),
   };
 }

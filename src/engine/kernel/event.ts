@@ -38,10 +38,10 @@ export type Audience =
   /** Members in good standing. */
   | 'community'
   /**
-   * The readers of the proposal or session with this id. That is everybody, unless the charter keeps decisions to
-   * members. Then it is the members, and the people involved in the proposal.
+   * The readers of the proposal or session with this id: everybody if it is public, and otherwise the members and the
+   * people involved in the proposal. `part` is the id of a proposal or an agreement in the session's minutes.
    */
-  | { readonly decision: string }
+  | { readonly decision: string; readonly part?: string }
   | { readonly role: string }
   | { readonly party: string }
   | { readonly person: string };

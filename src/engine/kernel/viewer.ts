@@ -35,14 +35,16 @@ export interface Viewer {
   readonly until?: Instant;
   /** Set if the reader is not a person, but a screen link or a read key of the community. */
   readonly accessKey?: AccessKeyKind;
-  /** Whether today's charter lets everybody read decisions. It applies to the past too. */
+  /** Whether today's charter lets everybody read decisions. It applies to reads of the past too. */
   readonly decisionsArePublic?: boolean;
+  /** If decisions have not always been public, the log position since which they are. */
+  readonly decisionsOpenedAt?: number;
   /** Whether today's charter lets everybody read totals. It applies to the past too. */
   readonly totalsArePublic?: boolean;
   /** Likewise, whether the totals include where material went. */
   readonly outflowsArePublic?: boolean;
-  /** For a non-member: whether a proposal would expel or recall somebody. It is then never public. */
-  readonly isAccusation?: (proposal: string) => boolean;
+  /** Whether a proposal, a session or a part of its minutes stays with the members although decisions are public. */
+  readonly isKeptToMembers?: (decision: string, part?: string) => boolean;
   /** For a non-member: whether they are on a proposal's roll, or its subject. */
   readonly isInvolvedIn?: (proposal: string) => boolean;
 }
@@ -53,19 +55,25 @@ export const readsCommunity = ({ member, roles }: Viewer): boolean => member || 
 /** For a query behind a route that is open to access keys. The route must still leave out people and places. */
 export const withMembersSight = (viewer: Viewer): Viewer => (viewer.accessKey ? { ...viewer, member: true } : viewer);
 
-/** A non-member may still be kept from a single one: see `isAccusation`. */
+/** Whether the viewer is offered lists of decisions. Each row must still pass `seesDecision`. */
 export const seesAllDecisions = (viewer: Viewer): boolean =>
   readsCommunity(viewer) || viewer.decisionsArePublic === true;
 
-const seesDecision = (viewer: Viewer, id: string): boolean =>
-  readsCommunity(viewer) ||
-  (viewer.decisionsArePublic === true && !viewer.isAccusation?.(id)) ||
-  viewer.isInvolvedIn?.(id) === true;
+/** Whether anybody may read a proposal, a session or a part of its minutes, whoever the viewer is. */
+export const isDecisionPublic = (viewer: Viewer, id: string, part?: string): boolean =>
+  viewer.decisionsArePublic === true && !viewer.isKeptToMembers?.(id, part);
+
+export const seesDecision = (viewer: Viewer, id: string, part?: string): boolean =>
+  readsCommunity(viewer) || isDecisionPublic(viewer, id, part) || viewer.isInvolvedIn?.(id) === true;
+
+/** Whether decisions are public, but the earlier ones are closed to this viewer. */
+export const hasPrivatePast = (viewer: Viewer): boolean =>
+  viewer.decisionsOpenedAt !== undefined && !readsCommunity(viewer);
 
 const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   if (audience === 'public') return true;
   if (audience === 'community') return viewer.member;
-  if ('decision' in audience) return seesDecision(viewer, audience.decision);
+  if ('decision' in audience) return seesDecision(viewer, audience.decision, audience.part);
   if ('role' in audience) return viewer.roles.includes(audience.role as Role);
   if ('party' in audience) return viewer.parties.includes(audience.party) || viewer.person === audience.party;
   return viewer.person === audience.person;

@@ -25,6 +25,12 @@ export function readVisiblePage<R>(
   }
 }
 
+/** Like `readVisiblePage`, for rows that are keyed by the id of a proposal or a session. */
+export const readPageOfDecisions = <R extends { readonly key: string }>(
+  viewer: Viewer,
+  read: (after?: string) => Page<R>,
+): Page<R> => readVisiblePage(viewer, ({ key }) => [{ decision: key }], read);
+
 export const mapPage = <R, S>({ rows, next }: Page<R>, show: (row: R) => S): Page<S> => ({
   rows: rows.map(show),
   ...(next === undefined ? {} : { next }),

@@ -16,15 +16,18 @@ import {
   Public,
   Reading,
   Rejects,
+  Viewing,
   Views,
   answer,
   notFound,
   rowOf,
 } from '#http';
-import { toListOptions } from '#runtime';
+import type { Viewer } from '#kernel';
+import { readPageOfDecisions, readVisiblePage, toListOptions, toPageOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { OrderBarrier } from './mandate.commands.ts';
 import { StatedScope } from '../proposals/mandate-measure.commands.ts';
+import { emergencyReaders } from './mandates.queries.ts';
 import { BARRIER_STATES, EMERGENCY_DECISION_KINDS, mandatesView } from './mandates.view.ts';
 
 class BarrierFilter extends Paging {
@@ -131,9 +134,12 @@ export class RallyController {
   @Public()
   @Describes('List rallies called by a vote', 'Newest first, including those that have ended.')
   @Answers('Rally', rallyRow, 'page')
-  async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
+  async list(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(mandatesView, at);
-    return answer(position, tables.rally.list({ ...toListOptions(paging), order: 'newest' }));
+    const page = readPageOfDecisions(viewer, (later) =>
+      tables.rally.list({ ...toPageOptions(toListOptions(paging), later), order: 'newest' }),
+    );
+    return answer(position, page);
   }
 }
 
@@ -167,15 +173,15 @@ export class EmergencyController {
     'Newest first. Until a decision is ratified, its subject cannot be decided in an emergency again, even after it expires.',
   )
   @Answers('EmergencyDecision', decisionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter) {
+  async list(@Reading() at: Reading, @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(mandatesView, at);
-    return answer(
-      position,
+    const page = readVisiblePage(viewer, emergencyReaders, (later) =>
       tables.decision.list({
-        ...toListOptions(paging),
+        ...toPageOptions(toListOptions(paging), later),
         order: 'newest',
         ...(ratified === undefined ? {} : { where: { ratified: ratified === 'true' } }),
       }),
     );
+    return answer(position, page);
   }
 }

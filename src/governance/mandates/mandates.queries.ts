@@ -1,5 +1,5 @@
 // Queries on the view of mandates.
-import type { Instant } from '#kernel';
+import { seesDecision, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import type { mandatesView } from './mandates.view.ts';
@@ -10,6 +10,15 @@ export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>
   [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
 export type EmergencyDecisionRow = Read<typeof mandatesView.tables.decision.columns>;
+
+/** A barrier is public, whoever raised it. */
+export const emergencyReaders = ({ key, what }: EmergencyDecisionRow): Audience[] => [
+  what === 'barrier-raised' ? 'public' : { decision: key },
+];
+
+/** Those of the newest rallies that the viewer may read. */
+export const listNewestRallies = ({ rally }: ReaderOf<typeof mandatesView.tables>, viewer: Viewer, limit: number) =>
+  rally.list({ order: 'newest', limit }).rows.filter(({ key }) => seesDecision(viewer, key));
 
 /** Whether an emergency decision's time is not up, but what it decided has been undone, replaced or outlived. */
 export function isOvertaken(

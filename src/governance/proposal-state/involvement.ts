@@ -2,7 +2,7 @@
 import { isEligibleForNewRolls, membership, memberStream, type LoadNow, type Somebody } from '#community';
 import { isUuid } from '#kernel';
 import { hasVote } from './on-roll.ts';
-import { accuses, partiesConcernedBy, personsConcernedBy } from './measure.ts';
+import { partiesConcernedBy, personsConcernedBy } from './measure.ts';
 import { proposalFold, proposalStream } from './proposal.ts';
 
 /**
@@ -19,12 +19,4 @@ export function isVoterOrSubject({ person, parties }: Somebody, id: string, load
   if (personsConcernedBy(measure).includes(person)) return true;
   if (partiesConcernedBy(measure).some((party) => parties.includes(party))) return true;
   return [proposal.frozen, proposal.lastVote?.frozen].some((terms) => terms && hasVote(terms, person, standing));
-}
-
-/** Whether a proposal would expel or recall somebody, or would have at any time since it was admitted. */
-export function isAccusation(id: string, load: LoadNow): boolean {
-  const proposal = isUuid(id) ? load(proposalFold, proposalStream(id)) : undefined;
-  return (
-    proposal !== undefined && proposal.status !== 'absent' && (proposal.hasAccused ?? accuses(proposal.text.measure))
-  );
 }

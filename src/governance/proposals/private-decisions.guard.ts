@@ -1,9 +1,9 @@
-// Closes the routes about decisions to non-members, if the charter keeps decisions to members.
+// Closes the routes about a proposal or a session to those who may not read it.
 // It goes by the path, so that it covers every page, form and command, including those that are added later.
 import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { callerOf, isBiolithicRoute } from '#http';
-import { maySee } from '#kernel';
+import { seesDecision } from '#kernel';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 
 /**
@@ -24,8 +24,9 @@ export class PrivateDecisionsGuard implements CanActivate {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (!DECISION_ROUTES.test(request.routeOptions.url ?? '')) return true;
     const { viewer } = callerOf(request);
-    // A route without a proposal is only for those who may read every decision.
-    if (maySee(viewer, [{ decision: request.params['proposal'] ?? '' }])) return true;
+    const { proposal, session } = request.params;
+    // A route that names neither is open while decisions are public, and must check each row itself.
+    if (seesDecision(viewer, proposal ?? session ?? '')) return true;
     throw proposalRejections.DecisionsArePrivate();
   }
 }

@@ -15,11 +15,13 @@ import {
   Public,
   Reading,
   Rejects,
+  Viewing,
   Views,
   answer,
   rowOf,
 } from '#http';
-import { toListOptions } from '#runtime';
+import type { Viewer } from '#kernel';
+import { readPageOfDecisions, toListOptions, toPageOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { RenewProtocol } from './proposal.commands.ts';
@@ -83,10 +85,13 @@ export class ResolutionController {
     'Includes those that are no longer in force, but none that only ended another.',
   )
   @Answers('AdoptedResolution', resolutionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(ResolutionFilter) filter: ResolutionFilter) {
+  async list(@Reading() at: Reading, @Listing(ResolutionFilter) filter: ResolutionFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const { state } = filter;
-    return answer(position, tables.resolution.list({ ...toListOptions(filter), ...(state && { where: { state } }) }));
+    const page = readPageOfDecisions(viewer, (later) =>
+      tables.resolution.list({ ...toPageOptions(toListOptions(filter), later), ...(state && { where: { state } }) }),
+    );
+    return answer(position, page);
   }
 
   @Post(':proposal/completion')

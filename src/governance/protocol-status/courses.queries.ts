@@ -105,12 +105,15 @@ export function* listCoursesUnderWay({ proposal: proposals, admission }: Governa
 /**
  * Every protocol and barrier that has ever been in force, and every admitted proposal for a new protocol that is under
  * way. Rival proposals for one code share a course, named after the one that is furthest along.
+ * @param includes leaves out some proposals, but not what they put in force
  */
-export function listProtocolCourses(governance: GovernanceTables): ProtocolCourse[] {
+export function listProtocolCourses(governance: GovernanceTables, includes = (_proposal: string): boolean => true): ProtocolCourse[] {
   const courses = new Map<string, ProtocolCourse>();
+  const isShown = ({ kind, proposal }: Phase): boolean => kind === 'in-force' || includes(proposal);
   for (const { key, kind, rule, title, state, proposal, materials, phases } of governance.course.scan())
-    courses.set(key, { kind, key: rule, title, state, proposal, materials, phases });
+    courses.set(key, { kind, key: rule, title, state, proposal, materials, phases: phases.filter(isShown) });
   for (const proposed of listCoursesUnderWay(governance)) {
+    if (!includes(proposed.proposal)) continue;
     const key = courseKey({ kind: 'protocol', rule: proposed.key });
     const known = courses.get(key);
     // The charter records an enactment a moment before the proposal does.

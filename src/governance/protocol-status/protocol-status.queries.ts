@@ -10,7 +10,7 @@ import {
   admissionsOf,
 } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
-import { contentHash, maySee, msOf, seesAllDecisions, type Viewer, type Instant } from '#kernel';
+import { contentHash, maySee, msOf, seesAllDecisions, hasPrivatePast, type Viewer, type Instant } from '#kernel';
 import {
   mapPage,
   toPageOptions,
@@ -67,7 +67,7 @@ export const mayReadProposal = (viewer: Viewer, { key, shown }: ProposalRow): bo
     shown === 'community' ? shown : { decision: key },
   ]);
 
-/** A filter that hides accusations from non-members, and other proposals until they are admitted. */
+/** Hides accusations from non-members, and other proposals until they are admitted. Rows need `mayReadProposal` too. */
 export const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' as const });
 
 /** The newest proposals in a state, without those that the viewer may not read. */
@@ -214,8 +214,24 @@ export function listProposals(
       where: { ...(seesAllDecisions(viewer) && admittedFilter(viewer)), ...asked },
       ...(search === undefined ? {} : { text: search }),
     });
-  const page = seesAllDecisions(viewer) ? find({ after, limit }) : pageOfOwnProposals(viewer, find, { after, limit });
+  const page = (seesAllDecisions(viewer) ? pageOfOpenProposals : pageOfOwnProposals)(viewer, find, { after, limit });
   return mapPage(page, (row) => toProposalShown(viewer, withCounts(tables, viewer, row)));
+}
+
+/**
+ * The proposals from before decisions were opened up are the oldest, so the list ends where they begin. A cursor that
+ * led to them would reveal that one of them matches the search.
+ */
+function pageOfOpenProposals(
+  viewer: Viewer,
+  find: (page: RequestedPage) => Page<ProposalRow>,
+  asked: RequestedPage,
+): Page<ProposalRow> {
+  const page = find(asked);
+  if (!hasPrivatePast(viewer)) return page;
+  const readableOf = ({ rows }: Page<ProposalRow>) => rows.filter((row) => mayReadProposal(viewer, row));
+  const hasMore = page.next !== undefined && readableOf(find({ after: page.next })).length > 0;
+  return { ...(hasMore && page), rows: readableOf(page) };
 }
 
 /**
@@ -240,11 +256,12 @@ function pageOfOwnProposals(
 
 /**
  * How many proposals the viewer can see, in total or in one state. Undefined if that would need a full scan: with
- * other filters, or for a non-member while decisions are private.
+ * other filters, or for a non-member unless decisions have always been public.
  */
 export function countProposals({ proposal }: Tables, viewer: Viewer, asked: ProposalQuery): number | undefined {
   const { after: _after, limit: _limit, state, ...others } = asked;
-  if (!seesAllDecisions(viewer) || Object.values(others).some((value) => value !== undefined)) return undefined;
+  if (!seesAllDecisions(viewer) || hasPrivatePast(viewer)) return undefined;
+  if (Object.values(others).some((value) => value !== undefined)) return undefined;
   return proposal.count({ ...admittedFilter(viewer), ...(state === undefined ? {} : { state }) });
 }
 

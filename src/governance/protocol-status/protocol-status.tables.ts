@@ -57,7 +57,7 @@ export const tables = {
   proposal: temporal(
     {
       state: oneOf<ProposalState>(),
-      /** 'community' until it is admitted, then 'public'. The charter's `privateDecisions` still applies. */
+      /** 'community' until it is admitted, then 'public'. It may still be kept to members: ask `seesDecision`. */
       /** `involved` is an admitted accusation, which besides members only its subject and its roll may read. */
       shown: oneOf<Shown | 'involved'>(),
       proposer: 'text',

@@ -181,7 +181,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 43,
+  version: 44,
   tables,
   parts: [
     charterProjection,

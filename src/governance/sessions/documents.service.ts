@@ -10,6 +10,7 @@ import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import type { Minutes } from './minutes/document.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { findInvited, listAgendaTitles } from './minutes/minutes.queries.ts';
+import { toReadableMinutes } from './minutes/readable.ts';
 import type { TermsOfVotes } from './paper/annex.ts';
 import { createVoice } from './paper/line.ts';
 import { composePaper, type CountedMinutes } from './paper/paper.ts';
@@ -50,7 +51,7 @@ export class SessionDocuments {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
       const lapsed = minutes.uncounted.length > 0 ? await this.readLapsed(minutes.text.session, position, readAt) : [];
-      counted.push({ ...minutes, readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
+      counted.push({ ...toReadableMinutes(minutes, viewer), readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
     }
     return counted;
   }

@@ -29,7 +29,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { mapPage, toListOptions } from '#runtime';
+import { mapPage, toListOptions, readPageOfDecisions, toPageOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { toCalendarEntries } from '../calendar/deadline.words.ts';
 import { withId } from './agenda.ts';
@@ -317,14 +317,16 @@ export class SessionController {
   @Public()
   @Describes('List council sessions', 'The most recently convened first.')
   @Answers('Session', sessionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter) {
+  async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const where = { ...(state === undefined ? {} : { state }), ...(kind === undefined ? {} : { kind }) };
-    const page = tables.session.list({
-      ...toListOptions(paging),
-      order: 'newest',
-      ...(Object.keys(where).length > 0 ? { where } : {}),
-    });
+    const page = readPageOfDecisions(viewer, (later) =>
+      tables.session.list({
+        ...toPageOptions(toListOptions(paging), later),
+        order: 'newest',
+        ...(Object.keys(where).length > 0 ? { where } : {}),
+      }),
+    );
     return answer(
       position,
       mapPage(page, (row) => ({ ...row, present: tables.attendance.get(row.key)?.present ?? 0 })),

@@ -1,5 +1,5 @@
 // Deadlines of sessions, as calendars show them.
-import { after, seesAllDecisions, type Viewer } from '#kernel';
+import { after, seesDecision, type Viewer } from '#kernel';
 import type { Deadline } from '../calendar/deadline.words.ts';
 import { announcedIdOf, followingSession } from './series.ts';
 import { announcedEndOf } from './session.ts';
@@ -43,6 +43,7 @@ export function deadlinesOfSession(row: SessionRow, timeZone: string): Deadline[
 }
 
 export const sessionDeadlines = ({ session }: SessionTables, viewer: Viewer, timeZone: string): Deadline[] =>
-  seesAllDecisions(viewer)
-    ? session.list({ order: 'newest', limit: MAX_ROWS }).rows.flatMap((row) => deadlinesOfSession(row, timeZone))
-    : [];
+  session
+    .list({ order: 'newest', limit: MAX_ROWS })
+    .rows.filter(({ key }) => seesDecision(viewer, key))
+    .flatMap((row) => deadlinesOfSession(row, timeZone));

@@ -1,6 +1,6 @@
 // Queries for upcoming and past sessions, and for those that a person can attend.
-import type { Instant } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import type { Instant, Viewer } from '#kernel';
+import { readPageOfDecisions, toPageOptions, type Page, type Read, type ReaderOf } from '#runtime';
 import { presenceKey, type PresenceTables } from '../voting/presence.rows.ts';
 import { isPresent } from '../voting/presence.ts';
 import type { SessionKind } from './session.events.ts';
@@ -31,8 +31,10 @@ export const upcomingSessions = ({ session }: SessionTables): readonly SessionRo
   );
 
 /** A page of finished and cancelled sessions. Pages go back by when they were convened, and each is in order of date. */
-export function pastSessions({ session }: SessionTables, after?: string): Page<SessionRow> {
-  const { rows, ...next } = session.list({ order: 'newest', limit: 30, ...(after === undefined ? {} : { after }) });
+export function pastSessions({ session }: SessionTables, viewer: Viewer, after?: string): Page<SessionRow> {
+  const { rows, ...next } = readPageOfDecisions(viewer, (later) =>
+    session.list({ ...toPageOptions({ after, limit: 30 }, later), order: 'newest' }),
+  );
   return {
     rows: rows.filter((row) => !isAhead(row)).toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt)),
     ...next,

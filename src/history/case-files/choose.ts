@@ -2,7 +2,7 @@
 // recompute the outcome. Entries that the reader may not see are left out.
 import type { LoadNow } from '#community';
 import { caseStream } from '#custody';
-import { isAccusation } from '#governance';
+import { isKeptToMembers } from '#governance';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer, readsCommunity } from '#kernel';
 import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';
@@ -32,7 +32,7 @@ export interface Selection {
 interface CaseFileRequest {
   readonly subject: Subject;
   /** A function cannot be sent to a worker thread, so `isInvolved` gives its answer for the subject. */
-  readonly viewer: Omit<Viewer, 'isInvolvedIn' | 'isAccusation'>;
+  readonly viewer: Omit<Viewer, 'isInvolvedIn' | 'isKeptToMembers'>;
   readonly isInvolved: boolean;
 }
 
@@ -43,14 +43,15 @@ const ANY_MEMBER: Viewer = { linked: true, member: true, roles: [], parties: [] 
  * for this member only, are left out.
  */
 function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest, whole: WholeLog): Viewer {
-  const { person, linked, member, parties, decisionsArePublic } = viewer;
+  const { person, linked, member, parties, decisionsArePublic, decisionsOpenedAt } = viewer;
   if (readsCommunity(viewer)) return ANY_MEMBER;
   const isInvolvedIn = (proposal: string): boolean => isInvolved && proposal === subject.id;
-  const accusations = new Map<string, boolean>();
+  const kept = new Map<string, boolean>();
   const load: LoadNow = (fold, stream) => readStreamEvents<never>(whole, stream).reduce(fold.evolve, fold.initial);
   const checks = {
     isInvolvedIn,
-    isAccusation: (id: string) => accusations.get(id) ?? accusations.set(id, isAccusation(id, load)).get(id) === true,
+    isKeptToMembers: (id: string, part?: string) =>
+      kept.getOrInsertComputed(`${id} ${part}`, () => isKeptToMembers(id, part, decisionsOpenedAt, load)),
   };
   return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, ...checks };
 }

@@ -1,7 +1,7 @@
 // Looks up a page of the record in the record's index.
 // With one filter, the cost depends on the page size. With two filters, the worst case is reading every match of the
 // rarer one.
-import { defined, maySee, type Viewer } from '#kernel';
+import { defined, maySee, hasPrivatePast, type Viewer } from '#kernel';
 import type { ReaderOf, Seek } from '#runtime';
 import { actorTag, ALL_TAG, audienceTag, REACHES, type Reach, type recordView } from './record.view.ts';
 import { intersectionOfSeeks, unionOfSeeks, type Direction } from './seeking.ts';
@@ -52,6 +52,16 @@ function maySeeWholeVisibilityLevel(viewer: Viewer, reach: Reach, tags: readonly
   return maySee(viewer, reach === 'confidential' ? [] : [reach]);
 }
 
+/** Passes over the time before decisions were opened up, whose pages would otherwise be empty. */
+function skipPrivatePast(seek: Seek, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
+  if (!hasPrivatePast(viewer) || [ALL_TAG, ...tags].some((tag) => viewer.isInvolvedIn?.(tag))) return seek;
+  const { decisionsOpenedAt: openedAt = 0 } = viewer;
+  return (from) => {
+    const at = seek(direction === 1 ? Math.max(from, openedAt) : from);
+    return at !== undefined && at > openedAt ? at : undefined;
+  };
+}
+
 /**
  * Returns a function that finds the next matching entry from a given log position. An entry matches if it has all the
  * tags and the viewer may see it.
@@ -65,7 +75,8 @@ function seekEntries({ entry }: RecordTables, viewer: Viewer, tags: readonly str
       ...(maySeeWholeVisibilityLevel(viewer, reach, tags) ? [] : [unionOfSeeks(names.map(seekByTag), direction)]),
       ...tags.map(seekByTag),
     ];
-    return lists.length === 0 ? seekByTag(ALL_TAG) : intersectionOfSeeks(lists);
+    const seek = lists.length === 0 ? seekByTag(ALL_TAG) : intersectionOfSeeks(lists);
+    return reach === 'decision' ? skipPrivatePast(seek, viewer, tags, direction) : seek;
   });
   return unionOfSeeks(byReach, direction);
 }

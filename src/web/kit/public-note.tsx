@@ -3,10 +3,14 @@ import { areOutflowsPublic, decisionsArePublic, publicityOf } from '#community';
 import type { PublicWhen } from '#validation';
 import type { Visit } from '../visit.ts';
 
-/** The note for one field or for a whole form. There is none if the charter keeps such text to members. */
-export function publicNoteFor({ community, words }: Visit, when: PublicWhen | undefined, scope: 'field' | 'form') {
+/**
+ * The note for one field or for a whole form. There is none if the charter keeps such text to members, or if the page
+ * is that of a private proposal.
+ */
+export function publicNoteFor({ community, words, viewer, params, query }: Visit, when: PublicWhen | undefined, scope: 'field' | 'form') {
   const notes = words.form.public[scope];
-  const areDecisionsPublic = decisionsArePublic(community?.rules ?? {});
+  const proposal = params['proposal'] ?? query['idea'] ?? '';
+  const areDecisionsPublic = decisionsArePublic(community?.rules ?? {}) && !viewer.isKeptToMembers?.(proposal);
   const byKind = {
     always: notes.anybody,
     decision: areDecisionsPublic ? notes.anybody : undefined,

@@ -49,7 +49,7 @@ export const charter: CastTour = {
     await refuses('NotLinked', 'POST', '/charter/acceptance', token, {});
     const founded = await send('POST', '/community', token, {
       ...founding,
-      rules: { admission: 1, ...rules, invitation: { minutes: 2 } },
+      rules: { admission: 1, privateDecisions: false, ...rules, invitation: { minutes: 2 } },
     });
     await refuses('CommunityAlreadyFounded', 'POST', '/community', token, founding);
     const [second, third] = founded.body['invitations'] as [Invitation, Invitation];

@@ -10,7 +10,7 @@ export const restores: CastTour = {
   async walk(town) {
     const { service } = town.service;
     leaveRestoreMarker(service.config.data, await town.head(), town.in({}));
-    const checks = { isInvolved: () => false, isAccusation: () => false };
+    const checks = { isInvolved: () => false, isKeptToMembers: () => false };
     const standing = new Standing(service.stores.log, service.executor.folds, service.stores.clock, checks);
     await recordRestore({ ...service, ...service.stores, standing }, readRestoreMarker(service.config.data)!);
   },

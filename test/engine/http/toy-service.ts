@@ -280,7 +280,7 @@ export async function openToyService({
     clock,
     observer: metrics,
   });
-  const standing = new Standing(log, executor.folds, clock, { isInvolved: () => false, isAccusation: () => false });
+  const standing = new Standing(log, executor.folds, clock, { isInvolved: () => false, isKeptToMembers: () => false });
   let edge: Edge | undefined;
   const onProblem = (name: string) => metrics.countRejection(name);
   const timeline = {

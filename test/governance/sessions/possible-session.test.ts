@@ -18,6 +18,7 @@ import { after, type Event, type Instant, type Role } from '#kernel';
 import { NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import { ILMARI, inDeliberation, measure, NOOR, P, ZARA } from '../village.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const emergency = {
   conveners: ['guardian'],
@@ -198,5 +199,5 @@ test('upcoming sessions are listed by start time, and past ones by when they wer
   const over = called('over');
   const tables = tablesOf([over, late, soon, opened('over'), closed('over')]);
   expect(upcomingSessions(tables).map(({ key }) => key)).toEqual(['soon', 'late']);
-  expect(pastSessions(tables).rows.map(({ key }) => key)).toEqual(['over']);
+  expect(pastSessions(tables, VISITOR).rows.map(({ key }) => key)).toEqual(['over']);
 });

@@ -542,7 +542,7 @@ describe('a session’s papers', () => {
       '- Convened: 1 March 2147, 09:00 by Noor',
       '## Agenda',
       '1. Who \\| brings \\`soup\\`?',
-      `2. **A proposal that is not public yet** (proposal \`${P}\`, text 2)`,
+      `2. **A proposal that is not public** (proposal \`${P}\`, text 2)`,
     ]);
   });
 

@@ -57,15 +57,13 @@ export interface Objection extends Signed {
 
 /** What became of an agreement. */
 interface AgreementOutcome extends Stamp {
-  /** The words of the agreement that replaced it. Without them, it was marked as done. */
-  readonly replacedBy?: string;
+  /** The agreement that replaced it. Without one, it was marked as done. */
+  readonly replacement?: { readonly session: string; readonly agreement: string; readonly text: string };
   readonly agreement: string;
 }
 
-/** `title` is that of the other session. */
-type Approval = Approving & { readonly title: string };
-
-type ProposalTitle = Omit<Wording, 'prose'> & { readonly isPublic: boolean };
+/** `isWithheld` is set if the reader may not know what came of the item. */
+type ProposalTitle = Omit<Wording, 'prose'> & { readonly isPublic: boolean; readonly isWithheld?: boolean };
 
 export interface Minutes {
   readonly text: MinutesText;
@@ -76,8 +74,9 @@ export interface Minutes {
   /** The absent members whose proxy, `to`, was present. */
   readonly proxies: readonly { readonly person: string; readonly to: string }[];
   /** The earlier minutes that this session approved. */
-  readonly approvedHere: readonly Approval[];
-  readonly approval?: Approval & Signed;
+  readonly approvedHere: readonly (Approving & Pick<MinutesText, 'session' | 'title'>)[];
+  /** `title` is that of the approving session, if the reader may see it. */
+  readonly approval?: Approving & Signed & { readonly approvedIn: string; readonly title: string | undefined };
   readonly votes: readonly MinutedVote[];
   readonly uncounted: readonly UncountedRecord[];
   readonly objections: readonly Objection[];
@@ -157,7 +156,12 @@ function listAgreementOutcomes(events: readonly SourceEvent[], text: MinutesText
   const replacements = eventsOfType(events, 'MinutesApproved').flatMap(({ position, time, data }) =>
     foldText(events, data.session)
       .agreements.filter(({ isStruck }) => !isStruck)
-      .map(({ terms }) => ({ position, time, agreement: terms.replaces, replacedBy: terms.text })),
+      .map(({ agreement, terms }) => ({
+        position,
+        time,
+        agreement: terms.replaces,
+        replacement: { session: data.session, agreement, text: terms.text },
+      })),
   );
   return text.agreements.flatMap(({ agreement, isStruck }) => {
     if (isStruck) return [];
@@ -210,7 +214,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const approvedHere = eventsOfType(events, 'MinutesApproved')
     .filter(({ data }) => data.approvedIn === session)
     .map(({ data }) => foldText(events, data.session))
-    .map((earlier) => ({ title: earlier.title, ...describeApproving(events, earlier, text) }));
+    .map((earlier) => ({ session: earlier.session, title: earlier.title, ...describeApproving(events, earlier, text) }));
   const later = text.approved && foldText(events, text.approved.approvedIn);
   const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);

@@ -22,8 +22,10 @@ import {
   Rejects,
   ServiceClock,
   timeDependentAnswer,
+  Viewing,
   Views,
 } from '#http';
+import type { Viewer } from '#kernel';
 import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -44,7 +46,7 @@ import {
   TickAgreement,
   WithdrawMinutesObjection,
 } from './minutes.commands.ts';
-import { withStanding, type AgreementRow } from './minutes.queries.ts';
+import { findVisibleAgreement, listAgreements, withStanding, type AgreementRow } from './minutes.queries.ts';
 import { AGREEMENT_STATES, type AgreementState } from './minutes.rows.ts';
 
 class AgreementFilter extends Paging {
@@ -220,14 +222,9 @@ export class MinutesController {
   @Public()
   @Describes('List what sessions agreed', 'The most recently recorded first.')
   @Answers('Agreement', agreementRow, 'page')
-  async list(@Reading() at: Reading, @Listing(AgreementFilter) { state, ...paging }: AgreementFilter) {
+  async list(@Reading() at: Reading, @Listing(AgreementFilter) filter: AgreementFilter, @Viewing() viewer: Viewer) {
     const { position, sessions, show } = await this.readAgreements(at);
-    const page = sessions.agreement.list({
-      ...toListOptions(paging),
-      order: 'newest',
-      ...(state && { where: { state } }),
-    });
-    const shown = mapPage(page, show);
+    const shown = mapPage(listAgreements(sessions, viewer, toListOptions(filter)), show);
     return (shown.rows.some(canLapse) ? timeDependentAnswer : answer)(position, shown);
   }
 
@@ -235,9 +232,9 @@ export class MinutesController {
   @Public()
   @Describes('Get an agreement')
   @Answers('Agreement', agreementRow)
-  async one(@PathId('agreement') id: string, @Reading() at: Reading) {
+  async one(@PathId('agreement') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, sessions, show } = await this.readAgreements(at);
-    const shown = show(sessions.agreement.get(id) ?? notFound('agreement', id));
+    const shown = show(findVisibleAgreement(sessions, viewer, id) ?? notFound('agreement', id));
     return (canLapse(shown) ? timeDependentAnswer : answer)(position, shown);
   }
 

@@ -97,12 +97,21 @@ export type MinutesEvent =
       }
     >;
 
+/** A note or an agreement is as private as its item. */
+const noteReaders = ({ session, item }: InMinutes & { readonly item: AgendaItem }) => [
+  { decision: session, ...('proposal' in item && { part: item.proposal }) },
+];
+
+const agreementReaders = ({ session, agreement }: OnAgreement) => [
+  { decision: session, part: agreement },
+];
+
 export const minutesEvents = describeEvents<MinutesEvent>({
-  ItemNoted: { wire: 'governance.item-noted.v1', visibility: sessionReaders },
-  AgreementRecorded: { wire: 'governance.agreement-recorded.v1', visibility: sessionReaders },
-  AgreementCorrected: { wire: 'governance.agreement-corrected.v1', visibility: sessionReaders },
-  AgreementStruck: { wire: 'governance.agreement-struck.v1', visibility: sessionReaders },
-  AgreementTicked: { wire: 'governance.agreement-ticked.v1', visibility: sessionReaders },
+  ItemNoted: { wire: 'governance.item-noted.v1', visibility: noteReaders },
+  AgreementRecorded: { wire: 'governance.agreement-recorded.v1', visibility: agreementReaders },
+  AgreementCorrected: { wire: 'governance.agreement-corrected.v1', visibility: agreementReaders },
+  AgreementStruck: { wire: 'governance.agreement-struck.v1', visibility: agreementReaders },
+  AgreementTicked: { wire: 'governance.agreement-ticked.v1', visibility: agreementReaders },
   PastSessionEntered: { wire: 'governance.past-session-entered.v1', visibility: sessionReaders },
   AttendanceCorrected: {
     wire: 'governance.attendance-corrected.v1',

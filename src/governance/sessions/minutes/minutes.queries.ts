@@ -8,8 +8,8 @@ import {
   hasCouncil,
   isForCouncil,
 } from '#community';
-import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
-import type { Read } from '#runtime';
+import { instantOf, maySee, msOf, readsCommunity, type Audience, type Viewer } from '#kernel';
+import { readVisiblePage, toPageOptions, type Page, type Read, type RequestedPage } from '#runtime';
 import { itemOf, type TableVote } from '../../proposal-state/table-vote.ts';
 import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
@@ -17,7 +17,8 @@ import { presenceKey } from '../../voting/presence.rows.ts';
 import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
-import type { minutesTables } from './minutes.rows.ts';
+import type { AgreementState, minutesTables } from './minutes.rows.ts';
+import { toReadableText } from './readable.ts';
 import { approvingOf, type Approving } from './shortfall.ts';
 import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp, heldAtOf } from './text.ts';
 import { listCertifiedRounds } from '../../protocol-status/votes.queries.ts';
@@ -77,11 +78,30 @@ export const toObjection = (row: ObjectionRow): Objection => ({
   time: msOf(row.at),
 });
 
-/** The part of a session's minutes that the view has. */
-export const writtenOf = (tables: SessionTables, session: string): Pick<Minutes, 'text' | 'objections'> => ({
-  text: textOf(tables, session),
+/** The part of a session's minutes that the view has, as far as the viewer may read it. */
+export const writtenOf = (tables: SessionTables, viewer: Viewer, session: string): Pick<Minutes, 'text' | 'objections'> => ({
+  text: toReadableText(textOf(tables, session), viewer),
   objections: [...tables.objection.scan({ session })].map(toObjection),
 });
+
+const readersOf = ({ session, key }: AgreementRow): Audience[] => [{ decision: session, part: key }];
+
+export const mayReadAgreement = (viewer: Viewer, row: AgreementRow): boolean => maySee(viewer, readersOf(row));
+
+export function findVisibleAgreement({ agreement }: SessionTables, viewer: Viewer, id: string): AgreementRow | undefined {
+  const row = agreement.get(id);
+  return row && mayReadAgreement(viewer, row) ? row : undefined;
+}
+
+/** A page of the agreements that the viewer may read. By default, the latest come first. */
+export const listAgreements = (
+  { agreement }: SessionTables,
+  viewer: Viewer,
+  { state, order = 'newest', ...page }: RequestedPage & { readonly state?: AgreementState | undefined; readonly order?: 'oldest' | 'newest' },
+): Page<AgreementRow> =>
+  readVisiblePage(viewer, readersOf, (later) =>
+    agreement.list({ ...toPageOptions(page, later), order, ...(state && { where: { state } }) }),
+  );
 
 /** An agreement with what a reader needs to weigh it: whether its minutes are approved, and how it came on record. */
 export function withStanding<Row extends AgreementRow>(tables: SessionTables, row: Row) {
@@ -112,11 +132,13 @@ export function readItemVotes(
 /**
  * The items of the last meeting that got no outcome, or whose vote is void, unless this one has them already.
  * The last meeting is the latest of the same title, or else the latest that does not repeat.
+ * @param mayCopyFrom whether that meeting's items may appear on this one's agenda
  */
 export function listItemsNotReached(
   tables: SessionTables,
   row: SessionRow,
   readVotes: (session: string) => Map<string, boolean>,
+  mayCopyFrom: (session: string) => boolean,
 ): MinutesItem[] {
   const held = tables.session
     .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
@@ -125,7 +147,7 @@ export function listItemsNotReached(
     )
     .toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt));
   const last = held.find(({ title }) => title === row.title) ?? held.find(({ series }) => series === null);
-  if (!last) return [];
+  if (!last || !mayCopyFrom(last.key)) return [];
   const text = textOf(tables, last.key);
   const subjectOf = (item: AgendaItem): string => ('words' in item ? item.words : item.proposal);
   const listed = new Set(row.agenda.map(subjectOf));

@@ -209,9 +209,10 @@ function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
         describeVoteAtTable(voice, minutes, vote, atTable, titled.title),
       ),
     ];
-    const isWithheld = !voice.isMember && minutes.titles[item.id]?.isAccusation;
+    const known = minutes.titles[item.id];
+    const isWithheld = known?.isWithheld || (!voice.isMember && known?.isAccusation);
     if (lines.length === 0 && text.closed && !isWithheld) lines.push(fact(voice.words.noOutcome));
-    lines.unshift(...noteIfRenewal(voice, text, minutes.titles[item.id]));
+    if (!isWithheld) lines.unshift(...noteIfRenewal(voice, text, known));
     return { ...titled, ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
   const unlisted = (atTableByItem.get(undefined) ?? []).map((vote): Passage => {

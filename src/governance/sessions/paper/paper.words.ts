@@ -10,7 +10,7 @@ export const paperWordsIn = translatable('papers', {
   emergency: 'Emergency meeting',
   why: 'Why',
   /** A proposal that the reader may not see. */
-  unseen: 'A proposal that is not public yet',
+  unseen: 'A proposal that is not public',
   forMembers: 'A proposal about a person, which only members can read',
   proposal: 'proposal',
   text: 'text',
@@ -156,8 +156,8 @@ export const paperWordsIn = translatable('papers', {
     count: message<{ count: number }>('{count, plural, =1 {1 member objects} other {{count} members object}}.'),
   },
   unapproved: 'These minutes are not approved yet.',
-  approved: message<{ title: string; day: string; name: string | undefined }>(
-    'Approved at “{title}” on {day}{hasName, select, true {, confirmed by {name}} other {}}.',
+  approved: message<{ title: string | undefined; day: string; name: string | undefined }>(
+    'Approved {hasTitle, select, true {at “{title}” } other {}}on {day}{hasName, select, true {, confirmed by {name}} other {}}.',
   ),
   shortfalls: {
     'same-day': 'This approval falls short: it was given on the day of the meeting, not at a later one.',

@@ -8,9 +8,9 @@ const describeAgreements = ({ words, day }: Voice, { text, agreementOutcomes }: 
     title: terms.text,
     lines: agreementOutcomes
       .filter((one) => one.agreement === agreement)
-      .map(({ replacedBy, time, position }) => {
-        const sequel = words.sequels[replacedBy === undefined ? 'done' : 'replaced'];
-        return fact(sequel({ day: day(time), text: replacedBy ?? '' }), position);
+      .map(({ replacement, time, position }) => {
+        const sequel = words.sequels[replacement ? 'replaced' : 'done'];
+        return fact(sequel({ day: day(time), text: replacement?.text ?? '' }), position);
       }),
   }));
 

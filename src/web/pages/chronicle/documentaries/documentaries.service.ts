@@ -92,11 +92,11 @@ export class Documentaries {
    */
   async buildReport(
     visit: Visit,
-    { period, figuresAsOf, isGross, saysProposed }: DocumentaryRow,
+    { period, figuresAsOf, since, isGross, saysProposed }: DocumentaryRow,
   ): Promise<Report | undefined> {
     const dayAt = (position: number) => dayOf(createPositionTimeLookup(this.log)(position), visit.say.timeZone);
     const published = figuresAsOf === null ? undefined : { position: figuresAsOf, day: dayAt(figuresAsOf) };
-    return period ? buildPeriodReport(visit, period, { published, isGross, saysProposed }) : undefined;
+    return period ? buildPeriodReport(visit, period, { published, publishedAt: figuresAsOf ?? since, isGross, saysProposed }) : undefined;
   }
 
   /**
@@ -110,7 +110,7 @@ export class Documentaries {
     const report =
       period && before && isSamePeriod(period, before.period)
         ? await this.buildReport(visit, before)
-        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true, saysProposed: true }));
+        : period && (await buildPeriodReport(visit, period, { published: now, publishedAt: now.position, isGross: true, saysProposed: true }));
     const published = await readStories(visit);
     return ReportPreview({
       visit,

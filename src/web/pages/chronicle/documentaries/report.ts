@@ -10,11 +10,12 @@ import {
   isVoidedAtTable,
 } from '#governance';
 import { runInSteps } from '#http';
-import { boundsOfDay, type Instant, readsCommunity } from '#kernel';
+import { boundsOfDay, isDecisionPublic, type Instant } from '#kernel';
 import { describeProposalState } from '#web/pages/governance/proposals/state.ts';
 import type { Formats } from '#web/formats.ts';
 import type { Visit, Words } from '#web/visit.ts';
 import { readFigures, type Figures, type Publication, type Span } from './figures.ts';
+import { loadPublishedVotes, type WasPublic } from './published-votes.ts';
 import { readRecordedFigures, toOlderFigures, type OlderFigures } from './older-figures.tsx';
 
 interface DecidedVote {
@@ -31,7 +32,7 @@ interface DecidedVote {
 export interface Report extends Span {
   readonly period: Period;
   readonly isOver: boolean;
-  /** Undefined if the charter keeps decisions to members. */
+  /** Undefined if the charter keeps decisions to members, and did so at its publication. */
   readonly votes: readonly DecidedVote[] | undefined;
   readonly figures: Figures | OlderFigures;
 }
@@ -63,7 +64,7 @@ export function describeVoteResult(
 const findWinningTitle = ({ title, prose, measure, elected, winners }: ProposalRow): string | undefined =>
   elected === null || winners?.length !== 1 ? undefined : decidedTextOf({ title, prose, measure }, elected).title;
 
-async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed: boolean): Promise<DecidedVote[]> {
+async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed: boolean, wasPublic?: WasPublic): Promise<DecidedVote[]> {
   const { report: words } = visit.words.documentaries;
   const tables = await visit.read(protocolStatusView);
   function* scanDecidedVotes() {
@@ -78,9 +79,10 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed
   }
   const votes: DecidedVote[] = [];
   for (const { about: proposal, since: position, at } of await runInSteps(scanDecidedVotes())) {
+    if (!wasPublic?.(proposal, position) && !isDecisionPublic(visit.viewer, proposal)) continue;
     // A proposal's row keeps only its latest certificate, so read the row as of this vote's position.
     const then = (await visit.atPosition(position).read(protocolStatusView)).proposal.require(proposal);
-    if (isVoidedAtTable(tables, then) || (then.shown === 'involved' && !readsCommunity(visit.viewer))) continue;
+    if (isVoidedAtTable(tables, then) || then.shown === 'involved') continue;
     const now = tables.proposal.require(proposal);
     const certificate = then.certificate as Certificate;
     const isLatest = now.certificate?.pollsClosedAt === certificate.pollsClosedAt;
@@ -103,6 +105,8 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed
 interface Counting {
   /** Undefined for a report from before the dashboard. */
   readonly published: Publication | undefined;
+  /** The log position of its publication. */
+  readonly publishedAt: number;
   readonly isGross: boolean;
   readonly saysProposed: boolean;
 }
@@ -111,7 +115,7 @@ interface Counting {
 export async function buildPeriodReport(
   reader: Visit,
   period: Period,
-  { published, isGross, saysProposed }: Counting,
+  { published, publishedAt, isGross, saysProposed }: Counting,
 ): Promise<Report> {
   const visit = reader.asVisitor();
   const { timeZone, now } = visit.say;
@@ -119,11 +123,13 @@ export async function buildPeriodReport(
   const until = boundsOfDay(period.to, timeZone).end;
   const span = { start: visit.positionBefore(from), end: visit.positionBefore(until) };
   const figures = published && (await readFigures(visit, period, published));
+  const wasPublic = await loadPublishedVotes(visit, publishedAt, !saysProposed);
+  const hasVotes = visit.viewer.decisionsArePublic || wasPublic;
   return {
     period,
     isOver: until <= now,
     ...span,
-    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, span, saysProposed) : undefined,
+    votes: hasVotes ? await findDecidedVotes(visit, span, saysProposed, wasPublic) : undefined,
     figures: figures ? (isGross ? figures : toOlderFigures(figures)) : await readRecordedFigures(visit, span),
   };
 }

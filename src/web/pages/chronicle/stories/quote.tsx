@@ -1,5 +1,5 @@
 // Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
-import { defined, seesAllDecisions } from '#kernel';
+import { defined, seesDecision } from '#kernel';
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '#chronicle/stories';
 import type { ResolvedQuote } from '#chronicle/stories/story-resolver.service.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -129,7 +129,7 @@ export function QuoteCard({ visit, quote, namesParties, id, link = (path) => pat
   const { words, say } = visit;
   const { original, latest, at, position, kind } = quote;
   const { since, quote: text } = words.stories;
-  const mayOpen = kind !== 'vote' || seesAllDecisions(visit.viewer);
+  const mayOpen = kind !== 'vote' || seesDecision(visit.viewer, quote.subject);
   const asItWas = (path: string): string => `${path}${path.includes('?') ? '&' : '?'}asOf=${position}`;
   const change = original && describeChange(visit, original, latest);
   return (

@@ -1,5 +1,5 @@
 // Show elsewhere: the wall on a screen, charts on a website, figures in a tool, and the keys that exist.
-import { publicityOf } from '#community';
+import { publicityOf, decisionsArePublic } from '#community';
 import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -66,7 +66,7 @@ function WebsiteSection({ visit, origin }: Omit<Props, 'keys'>) {
   const { website } = visit.words.accessKeys;
   const settings = [
     ['publicity', website.totals({ arePublic: publicityOf(visit.community).totals })],
-    ['privateDecisions', website.decisions({ arePublic: !visit.community?.rules.privateDecisions })],
+    ['privateDecisions', website.decisions({ arePublic: decisionsArePublic(visit.community?.rules ?? {}) })],
   ];
   return (
     <Section title={website.title}>

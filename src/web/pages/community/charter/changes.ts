@@ -1,6 +1,6 @@
 // Describes how a proposal would change the charter's rules, with each rule before and after.
-import { applyRulesChange, decisionsArePublic, FOUNDING_RULES } from '#community';
-import { singleMeasuresOf, type Measure } from '#governance';
+import { applyRulesChange, FOUNDING_RULES } from '#community';
+import type { Measure } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { isRule, describeCharterRule } from './sentences.ts';
 
@@ -25,15 +25,4 @@ export function describeRuleChanges(visit: Visit, measure: Measure): readonly Ru
       was: describeCharterRule(visit, present, rule),
       becomes: describeCharterRule(visit, proposed, rule),
     }));
-}
-
-/** Whether a measure, or one of its options, would make public the decisions that are now kept to members. */
-export function wouldPublishDecisions(visit: Visit, measure: Measure): boolean {
-  const present = visit.community?.rules ?? FOUNDING_RULES;
-  return (
-    !decisionsArePublic(present) &&
-    singleMeasuresOf(measure).some(
-      (one) => one.kind === 'change-rules' && decisionsArePublic(applyRulesChange(present, one.rules)),
-    )
-  );
 }

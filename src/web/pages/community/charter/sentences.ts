@@ -1,18 +1,5 @@
 // Describes each of the charter's rules in a sentence or two.
-import {
-  USUAL_ADMISSION,
-  minimumHoldersOf,
-  NOTHING_PUBLIC,
-  OFFICES,
-  recoveryWaitOf,
-  requiredSponsors,
-  USUAL_LARGE_DIFFERENCE,
-  USUAL_PRIVACY,
-  type DecisionRule,
-  type Fraction,
-  type Rules,
-  hasCouncil,
-} from '#community';
+import { USUAL_ADMISSION, minimumHoldersOf, NOTHING_PUBLIC, OFFICES, recoveryWaitOf, requiredSponsors, USUAL_LARGE_DIFFERENCE, USUAL_PRIVACY, decisionsArePublic, type DecisionRule, type Fraction, type Rules, hasCouncil } from '#community';
 import { closeResultContestPeriodOf } from '#governance';
 import { msOfDuration, type Duration } from '#kernel';
 import { formatDuration, humaniseCode, formatPercentOrFraction } from '#web/kit/clause.ts';
@@ -151,7 +138,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
     says.recovery({ time: says.span(recoveryWaitOf(rules)), isSet: rules.recovery !== undefined }),
   corroborations: ({ corroborations }, says) => says.corroborations({ count: corroborations }),
   holds: ({ holds = false }, says) => says.holds({ isOn: holds }),
-  privateDecisions: ({ privateDecisions = false }, says) => says.privateDecisions({ isOn: privateDecisions }),
+  privateDecisions: (rules, says) => says.privateDecisions({ isOn: !decisionsArePublic(rules) }),
   publicity: ({ publicity = NOTHING_PUBLIC }, says) => says.publicity({ outflows: false, ...publicity }),
   largeDifference: ({ largeDifference = USUAL_LARGE_DIFFERENCE }, says, { say }) =>
     says.largeDifference({ amount: say.number(largeDifference) }),

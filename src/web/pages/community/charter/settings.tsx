@@ -128,10 +128,13 @@ export const settingsOfRule = (rule: keyof Rules): Setting[] =>
 
 type Tree = Readonly<Record<string, unknown>>;
 
+/** What an omitted rule means, where that is not an empty field. */
+const UNSTATED = { admission: USUAL_ADMISSION, privateDecisions: true };
+
 const getSettingValue = (rules: object, setting: Setting): unknown =>
   setting
     .split('.')
-    .reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], { admission: USUAL_ADMISSION, ...rules });
+    .reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], { ...UNSTATED, ...rules });
 
 function setValueAtPath(tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;

@@ -42,8 +42,6 @@ export const charter = {
     submit: 'See what it would do',
     membersOnly: 'Only members can propose a change.',
   },
-  publishesPast:
-    'If this passes, anybody can read our proposals and minutes. That includes the earlier ones, with their comments, results and any names typed in them.',
   unit: 'Unit',
   matters: { resolutions: 'resolutions', protocols: 'protocols', barriers: 'barriers' },
   units: { days: 'days', hours: 'hours', minutes: 'minutes', seconds: 'seconds' },
@@ -157,7 +155,7 @@ export const charter = {
       '{totals, select, true {Totals of material may be published{outflows, select, true {, with where it went: losses, landfill and CO₂e avoided} other {}}.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',
     ),
     privateDecisions: message<{ isOn: boolean }>(
-      '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. People can always read a proposal that they could vote on, or that is about them. The charter, protocols, barriers and anything quoted in a story are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them.}}',
+      '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. People can always read a proposal that they could vote on, or that is about them. The charter, protocols, barriers and anything quoted in a story are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them. Proposals and meetings that were begun in private stay private.}}',
     ),
     council: message<{ matters: string; reading: string | undefined; voting: string }>(
       'The stewards are the council, and can decide {matters}. More than half of them must say yes. {hasReading, select, true {Their vote opens after {reading} of reading, and} other {Their vote}} lasts at least {voting}. The council cannot change or end what the members put in force, though a barrier stops even those whom they allow. The members can end what it decided.',

@@ -15,7 +15,7 @@ import {
   materialsCoveredBy,
   materialsKeptBy,
 } from '#governance';
-import type { Instant } from '#kernel';
+import { seesDecision, type Instant } from '#kernel';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -89,7 +89,8 @@ export async function describeCarriedProtocols(
 ): Promise<string[]> {
   const governance = await visit.read(protocolStatusView);
   return [...listCoursesUnderWay(governance)].flatMap(({ key, title, state, proposal }) => {
-    if (state !== 'passed' || (at && !hasResultBy(governance, proposal, at))) return [];
+    if (state !== 'passed' || !seesDecision(visit.viewer, proposal)) return [];
+    if (at && !hasResultBy(governance, proposal, at)) return [];
     const inForce = governance.protocol.get(key)?.clauses ?? [];
     const covered = listNewlyBound(materials, inForce, readClauses(governance, proposal, key));
     if (covered.length === 0) return [];

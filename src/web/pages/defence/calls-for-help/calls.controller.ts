@@ -1,7 +1,7 @@
 // Members' pages for calls for help.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { toPageOptions } from '#runtime';
+import { toPageOptions, readPageOfDecisions } from '#runtime';
 import { MarkPledgeArrived } from '#defence/calls-for-help/call.commands.ts';
 import {
   callLinkCode,
@@ -27,7 +27,7 @@ import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 import { assertMembersOnly } from '#community';
 import { mayPropose } from '#web/pages/governance/proposals/proposing/links.ts';
-import { maySee, seesAllDecisions } from '#kernel';
+import { maySee, seesAllDecisions, seesDecision } from '#kernel';
 
 const ROWS = 12;
 
@@ -47,15 +47,14 @@ export class CallPages {
     if (!seesAllDecisions(viewer)) assertMembersOnly(viewer);
     const tables = maySee(viewer, ['community']) ? await visit.read(callsView) : undefined;
     const { rally } = await visit.read(mandatesView);
-    const voted = rally.list({
-      ...toPageOptions({ after: query['voted'] || undefined, limit: ROWS }),
-      order: 'newest',
-    });
+    const voted = readPageOfDecisions(viewer, (later) =>
+      rally.list({ ...toPageOptions({ after: query['voted'] || undefined, limit: ROWS }, later), order: 'newest' }),
+    );
     const subjects = [
       ...(tables ? listRunningCalls(tables, now) : []).map(({ key, occasion, subject }) =>
         occasion === 'rally' ? subject : key,
       ),
-      ...rally.list({ order: 'newest' }).rows.flatMap(({ key, until }) => (now < until ? key : [])),
+      ...rally.list({ order: 'newest' }).rows.flatMap(({ key, until }) => (now < until && seesDecision(viewer, key) ? key : [])),
     ];
     const main = CallListPage({
       visit,

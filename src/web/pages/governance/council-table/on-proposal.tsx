@@ -10,6 +10,7 @@ import { CouncillorVotes } from '../proposals/council.tsx';
 import { RivalsNote } from '../proposals/rivals.tsx';
 import { findLatestTableVote, listRecordedAt, listTableLines } from '#governance/protocol-status/council.queries.ts';
 import type { GovernanceTables, ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { MeetingLink } from '../sessions/meeting-link.tsx';
 import { readRoomTables } from '../room/room.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
 import {
@@ -62,7 +63,7 @@ function RecordSection(props: Props) {
   return (
     <Section class={standing.may.confirm ? 'yours table-vote' : 'table-vote'} title={words.heading} id="council-vote">
       <p>
-        <a href={visit.to(`/sessions/${meeting.key}`)}>{meeting.title}</a>, {visit.say.day(meeting.beginsAt)}
+        <MeetingLink visit={visit} meeting={meeting} />, {visit.say.day(meeting.beginsAt)}
       </p>
       {showsNames && <CouncillorVotes visit={visit} lines={listTableLines(table)} />}
       {(table.state === 'counted' || showsNames) && <p>{describeTableVote(visit, table).join(' ')}</p>}

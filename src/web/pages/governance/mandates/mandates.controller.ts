@@ -2,14 +2,14 @@
 import { Controller } from '@nestjs/common';
 import { activeHolds, holdsView, materialCustodyView } from '#custody';
 import { notFound, SeeOther, type Html } from '#http';
-import { maySee, seesAllDecisions } from '#kernel';
-import { toPageOptions } from '#runtime';
+import { maySee, seesAllDecisions, seesDecision } from '#kernel';
+import { toPageOptions, readVisiblePage } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderResults } from '#web/pages/chronicle/dashboards/rule-results.tsx';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { activeBarriers, isOvertaken } from '#governance/mandates/mandates.queries.ts';
+import { activeBarriers, emergencyReaders, isOvertaken } from '#governance/mandates/mandates.queries.ts';
 import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { listBarrierLines, listVoteLines, readRuleVote } from '../proposals/rule-votes.ts';
 import { BarrierPage, isInForce } from './barriers.page.tsx';
@@ -27,13 +27,13 @@ async function loadEmergencyDecisions(visit: Visit) {
   const isPending = (item: EmergencyListItem): boolean => !item.ratified && !item.isOvertaken && visit.now < item.until;
   const toItems = (rows: readonly MandateRow<'decision'>[]): EmergencyListItem[] =>
     rows
-      .filter(({ key }) => !barrier.get(key))
+      .filter(({ key }) => !barrier.get(key) && seesDecision(visit.viewer, key))
       .map((row) => ({
         ...row,
         title: governance.proposal.get(row.key)?.title ?? '',
         isOvertaken: isOvertaken(mandates, governance, row, visit.now),
       }));
-  const page = decision.list(newestAfter(visit.query['decisions']));
+  const page = readVisiblePage(visit.viewer, emergencyReaders, (later) => decision.list(newestAfter(later ?? visit.query['decisions'])));
   const pending = toItems([...decision.scan({ ratified: false })]).filter(isPending);
   return {
     decisions: pending.filter(({ what }) => what === 'protocol-adopted'),

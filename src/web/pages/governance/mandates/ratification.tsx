@@ -1,6 +1,6 @@
 // Says whether an emergency decision or a guardian's order has been ratified.
 import { mayPropose, newProposalPath } from '../proposals/proposing/links.ts';
-import { seesAllDecisions } from '#kernel';
+import { seesDecision } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import type { mandatesView } from '#governance/mandates/mandates.view.ts';
@@ -24,7 +24,7 @@ export function RatificationStatus({ visit, decision: { key, what, until, ratifi
     return (
       <>
         {deed}{' '}
-        {seesAllDecisions(visit.viewer) ? (
+        {seesDecision(visit.viewer, ratifiedBy) ? (
           <a href={visit.to(`/proposals/${ratifiedBy}`)}>{words.ratified}</a>
         ) : (
           words.ratified

@@ -1,7 +1,7 @@
 // The tabs Open and Decided, and the list of all proposals.
 import type { ComponentChildren } from 'preact';
 import type { Page } from '#runtime';
-import { seesAllDecisions, readsCommunity } from '#kernel';
+import { seesAllDecisions, readsCommunity, hasPrivatePast } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm } from '#web/kit/find.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -228,7 +228,7 @@ export function DecidedPage({ visit, tables, decided, agreed }: DecidedProps) {
   const { decisions } = visit.words;
   const { say } = visit;
   const count = tables.milestone.count({ what: 'vote-decided' });
-  const [first, rest] = decisions.headline.decided({ count, formatted: say.number(count) });
+  const [first, rest] = hasPrivatePast(visit.viewer) ? decisions.headline.opened : decisions.headline.decided({ count, formatted: say.number(count) });
   return (
     <>
       <BoardHeadline visit={visit} tables={tables}>

@@ -1,5 +1,5 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
-import { readsCommunity, seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
+import { readsCommunity, seesAllDecisions, hasPrivatePast, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import type { CommentTables } from '#governance/deliberation/comments.queries.ts';
@@ -110,7 +110,8 @@ export function listDecided({ viewer, query: { after } }: Visit, tables: Governa
     const row = findVisibleProposal(tables, viewer, about);
     return row && findDecidingVote(tables, row)?.since === since ? [{ row, decidedAt: at }] : [];
   });
-  return { ...votes, rows };
+  const isPastOpening = hasPrivatePast(viewer) && votes.rows.some(({ since }) => since < (viewer.decisionsOpenedAt ?? 0));
+  return isPastOpening ? { rows } : { ...votes, rows };
 }
 
 /** A page of the votes that were decided in a period, and the sums of all its pages. */

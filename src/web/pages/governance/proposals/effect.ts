@@ -26,7 +26,7 @@ import { labelOptions, nameCandidate, optionTitleOf } from './candidates.ts';
 import { describeReElection, hasMissedSeat, hasStayedOn, noteIfCandidateLeft, isPartlyEnacted } from './seating.ts';
 import { isStatement, proposalStageOf, isStillAhead } from './state.ts';
 import { compareWithProtocol, type ProtocolChanges } from './protocol-changes.tsx';
-import { after, readsCommunity } from '#kernel';
+import { after, readsCommunity, seesDecision } from '#kernel';
 import { findVotesWon, isWhollyForgone, listWonTerms } from '#governance/protocol-status/won-terms.queries.ts';
 
 export interface OptionShown {
@@ -51,8 +51,11 @@ export interface Effect {
 type Called = Pick<ProposalRow, 'frozenAt' | 'holders'>;
 
 /** Once a vote is called, the rules that its measure names keep the titles that the voters saw. */
-const ruleTitleLookup = (tables: GovernanceTables | undefined, vote?: Called) => (id: string) =>
-  tables && (tables.resolution.get(id) ?? findRuleLink(tables, id, vote?.frozenAt ?? Infinity))?.title;
+const ruleTitleLookup = ({ viewer }: Visit, tables: GovernanceTables | undefined, vote?: Called) => (id: string) => {
+  const resolution = tables?.resolution.get(id);
+  if (resolution) return seesDecision(viewer, id) ? resolution.title : undefined;
+  return tables && findRuleLink(tables, id, vote?.frozenAt ?? Infinity)?.title;
+};
 
 /** Replaces the first sentence about a role for somebody who is re-elected to it. */
 function withReElection(visit: Visit, measure: Measure, vote: Called | undefined, sentences: readonly string[]) {
@@ -92,7 +95,7 @@ export function describeMeasureEffects(
     ];
   }
   return [
-    ...withReElection(visit, measure, vote, measureInWords(visit, measure, ruleTitleLookup(tables, vote))),
+    ...withReElection(visit, measure, vote, measureInWords(visit, measure, ruleTitleLookup(visit, tables, vote))),
     ...warnOfOutsideAuditor(visit, measure, vote),
     ...describeRuleChanges(visit, measure).map(({ rule, becomes }) => `${rule}: ${becomes}`),
   ];
@@ -160,7 +163,7 @@ function noteIfPartyExists({ people, words }: Visit, measure: Measure): string |
 function noteTermsEnded(visit: Visit, tables: GovernanceTables, measure: Measure): string[] {
   if (measure.kind !== 'recall-role') return [];
   const name = visit.capitalisedName(measure.person);
-  return findVotesWon(listWonTerms(tables), measure).map((id) =>
+  return findVotesWon(listWonTerms(tables), measure).filter((id) => seesDecision(visit.viewer, id)).map((id) =>
     visit.words.decisions.elections.won.ends({ name, title: tables.proposal.require(id).title }),
   );
 }
@@ -216,7 +219,7 @@ export function describeProposalEffect(visit: Visit, tables: GovernanceTables, r
   return {
     sentences: [
       ...(isStatement(measure) ? [visit.words.decisions.nothingElse] : []),
-      ...withReElection(visit, measure, row, measureInWords(visit, measure, ruleTitleLookup(tables, row))),
+      ...withReElection(visit, measure, row, measureInWords(visit, measure, ruleTitleLookup(visit, tables, row))),
       ...warnOfOutsideAuditor(visit, measure, row),
       ...noteEmergencyLimit(visit, row),
       ...notesOn(measure),

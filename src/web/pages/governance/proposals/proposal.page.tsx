@@ -25,7 +25,6 @@ import { ProposalActions } from './proposal-actions.page.tsx';
 import { PowersMissingNote } from './proposing/council-steps.page.tsx';
 import { VoteFigures } from './standing.page.tsx';
 import { VoterLinks } from '../voting/voters.page.tsx';
-import { wouldPublishDecisions } from '#web/pages/community/charter/changes.ts';
 import { WhoDecides } from './council.tsx';
 import { isStillAhead } from './state.ts';
 import { ProposalTitle } from './title.tsx';
@@ -163,11 +162,6 @@ export function ProposalPage({ visit, seen }: Props) {
   return (
     <>
       <ProposalHeader visit={visit} seen={seen} />
-      {isStillAhead(seen.stage) && wouldPublishDecisions(visit, seen.row.measure) && (
-        <p class="explanation">
-          <b>{visit.words.charter.publishesPast}</b>
-        </p>
-      )}
       {isStillAhead(seen.stage) && <PowersMissingNote visit={visit} measure={seen.row.measure} />}
       <ErrorSummary
         visit={visit}

@@ -5,7 +5,7 @@ import { describeLeftAgainstSoFar, renderResults } from '#web/pages/chronicle/da
 import { renderRecentRefusals } from '#web/pages/chronicle/dashboards/rule-refusals.tsx';
 import { Commands, notFound, PublicUrl, SeeOther, type Html } from '#http';
 import { protocolSubjectKey } from '#history/record';
-import { after, dayOf, msOf, type Instant, seesAllDecisions } from '#kernel';
+import { after, dayOf, msOf, seesAllDecisions, seesDecision, type Instant } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#web/pages/history/record/histories.ts';
@@ -54,9 +54,9 @@ export class ProtocolPages {
     const former = texts.protocolTexts
       .list({ order: 'newest', limit: MAX_PROTOCOLS })
       .rows.flatMap(({ key, inForce }) => (inForce ? [] : (latestProtocolText(texts, key) ?? [])));
-    const resolutions = seesAllDecisions(visit.viewer)
-      ? [...tables.resolution.scan()].toSorted((a, b) => b.adoptedAt.localeCompare(a.adoptedAt))
-      : [];
+    const resolutions = (seesAllDecisions(visit.viewer) ? [...tables.resolution.scan()] : [])
+      .filter(({ key }) => seesDecision(visit.viewer, key))
+      .toSorted((a, b) => b.adoptedAt.localeCompare(a.adoptedAt));
     return this.pages.show(visit, {
       title: visit.words.decisions.protocols.title,
       marks: await loadRuleMarks(visit),

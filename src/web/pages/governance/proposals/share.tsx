@@ -13,6 +13,7 @@ import { lineAsText, type Line } from '#governance/sessions/paper/line.ts';
 import type { Paper } from '#governance/sessions/paper/paper.ts';
 import type { SessionRow } from '#governance/sessions/sessions.queries.ts';
 import { isForCouncil } from '#community';
+import { isDecisionPublic } from '#kernel';
 
 /** A page that shows a message must list these scripts. Without them, the reader selects the text. */
 export const SHARE_SCRIPTS = ['share', 'copy-text'];
@@ -24,6 +25,12 @@ export interface ChatMessage {
 
 const mayShare = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
 
+/** Where decisions are public, a message may be posted anywhere. */
+const isKeptBack = ({ viewer }: Visit, proposal: string): boolean =>
+  viewer.decisionsArePublic === true && !isDecisionPublic(viewer, proposal);
+
+const mayQuote = (visit: Visit, { key, shown }: ProposalRow): boolean => shown === 'public' && !isKeptBack(visit, key);
+
 const withTimeZone = ({ words, say }: Visit, when: string): string =>
   words.sharing.localTime({ when, place: cityOfTimeZone(say.timeZone) });
 
@@ -32,7 +39,7 @@ export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: strin
   if (!mayShare(visit) || !isVotingOpen(row) || row.closesAt === null) return undefined;
   // A chat may have readers who are not members, so the title is the one that visitors see.
   const { title } =
-    row.shown === 'public'
+    mayQuote(visit, row)
       ? regenerateTitles(row, () => undefined, visit.say.language)
       : { title: visit.words.sessions.unseen };
   const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
@@ -60,7 +67,7 @@ export function composeMeetingMessage(
   const listed = state === 'called-off' ? [] : items.filter(({ isTakenOff }) => !isTakenOff);
   const agenda = listed.map(
     (item, index) =>
-      `${index + 1}. ${item.proposal && item.proposal.shown !== 'public' ? visit.words.sessions.unseen : item.title}`,
+      `${index + 1}. ${item.proposal && !mayQuote(visit, item.proposal) ? visit.words.sessions.unseen : item.title}`,
   );
   const lines = [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place];
   return { lines: agenda.length > 0 ? [...lines, '', `${visit.words.sessions.agenda}:`, ...agenda, ''] : lines, url };
@@ -77,10 +84,10 @@ export function composeMinutesMessage(
   const isOutcome = ({ kind }: Line): boolean => ['result', 'decision', 'agreement', 'struck'].includes(kind);
   const isShared = (line: Line): boolean => isOutcome(line) || (line.kind === 'change' && line.of !== 'note');
   const blocks = parts.flatMap(({ kind, passages }) =>
-    passages.map(({ title: item, isForMembers, lines }) => {
+    passages.map(({ title: item, proposal, isForMembers, lines }) => {
       if (kind === 'approval') return lines.map(lineAsText);
       if (kind === 'since' || !lines.some(isOutcome)) return [];
-      if (isForMembers) return [sessions.unseen];
+      if (isForMembers || (proposal && isKeptBack(visit, proposal))) return [sessions.unseen];
       return [item ?? [], lines.filter(isShared).map((line) => `- ${lineAsText(line)}`)].flat();
     }),
   );

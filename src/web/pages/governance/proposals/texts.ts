@@ -34,6 +34,7 @@ export const decisions = {
       '{count, plural, =0 {No vote} =1 {One vote} other {{formatted} votes}}',
       '{count, plural, =0 {has been held yet.} =1 {has been held so far.} other {have been held so far.}}',
     ),
+    opened: ['New decisions are public.', 'Earlier ones are not.'],
   },
   turnout: {
     headline: pair<{ days: string; count: number; formatted: string; turnout: string }>(

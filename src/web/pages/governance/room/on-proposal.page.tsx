@@ -2,7 +2,8 @@
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { mayReadProposal, type ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { MeetingLink } from '../sessions/meeting-link.tsx';
 import { isOnAgenda } from '../show-of-hands/hands.ts';
 import { whyNotForTheRoom, checkBody, hasRoomVotes } from '#governance/room/notice.ts';
 import { awaitsVote, findMeetingFor, findRoomVote, findSecondRound } from '#governance/room/room.queries.ts';
@@ -27,7 +28,7 @@ export async function renderAwaitedMeeting(visit: Visit, row: ProposalRow) {
   return (
     <Section class="hands" title={visit.words.room.onAgenda}>
       <p>
-        <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>, {visit.formatDayAndTime(meeting.beginsAt)}
+        <MeetingLink visit={visit} meeting={meeting} />, {visit.formatDayAndTime(meeting.beginsAt)}
       </p>
       <VoteNowOffer {...room} row={row} />
     </Section>
@@ -72,8 +73,8 @@ export async function renderRoomOutcome(visit: Visit, row: ProposalRow) {
       <WithdrawalOffer {...props} />
       <MoveAgainOffer {...props} />
       <p class="foot">
-        {second && <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>}
-        <a href={visit.to(`/sessions/${meeting.key}`)}>{meeting.title}</a>
+        {second && mayReadProposal(visit.viewer, second) && <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>}
+        <MeetingLink visit={visit} meeting={meeting} />
       </p>
     </section>
   );

@@ -26,6 +26,7 @@ import { emergencyRuleOf } from '#governance/sessions/session.ts';
 import type { SessionRow, SessionTables } from '#governance/sessions/sessions.queries.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
 import { voiceOf } from './minutes/lines.tsx';
+import { publicIfSessionIs } from './subject.ts';
 
 export interface SessionPageData {
   readonly row: SessionRow;
@@ -84,7 +85,7 @@ function NoteForm({ visit, seen: { row }, item: { id: itemId, note, proposal } }
         </ConcurrentEditGuard>
         <label for={id}>{words.label}</label>
         {proposal && <p class="hint">{words.decidesNothing}</p>}
-        <PublicNote visit={visit} when="decision" scope="field" />
+        <PublicNote visit={visit} when={publicIfSessionIs(visit, row.key, proposal?.key)} scope="field" />
         <textarea class="f" id={id} name="note" rows={3} required>
           {typed ?? note ?? ''}
         </textarea>
@@ -220,7 +221,7 @@ function AddItemForm({ visit, seen: { row } }: SessionProps) {
   const { item: words } = visit.words.sessions;
   return (
     <PostForm action={`/sessions/${row.key}/items`} class="add-item no-print">
-      <Field visit={visit} name="words" label={words.label} publicWhen="decision" required autocomplete="off" />
+      <Field visit={visit} name="words" label={words.label} publicWhen={publicIfSessionIs(visit, row.key)} required autocomplete="off" />
       <button class="btn line">{words.add}</button>
     </PostForm>
   );
@@ -230,7 +231,7 @@ export function AgendaSection({ visit, seen }: SessionProps) {
   const { isPast } = visit;
   const { sessions, minutes } = visit.words;
   const { row, tables, items, possible } = seen;
-  const others = describeOutcome(voiceOf(visit), writtenOf(tables, row.key));
+  const others = describeOutcome(voiceOf(visit), writtenOf(tables, visit.viewer, row.key));
   const mayNote = possible.note && !isPast;
   const otherVotes = listRecordedVotes(visit, seen.governance, row.key).filter(
     (vote) => !items.some(({ id }) => id === itemOf(vote.table)),

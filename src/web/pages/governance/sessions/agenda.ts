@@ -114,7 +114,7 @@ export function loadAgendaItems(
   const { viewer } = visit;
   const { person } = viewer;
   const voice = voiceOf(visit);
-  const written = writtenOf(sessions, row.key);
+  const written = writtenOf(sessions, viewer, row.key);
   const recorded = listRecordedVotes(visit, governance, row.key);
   const votedOn = readItemVotes(governance, row.key);
   const items = itemsInMinutes(written.text).map(async (item): Promise<AgendaItemOnPage> => {

@@ -1,4 +1,5 @@
 // Serves the pages for calling a session and changing its agenda.
+import { seesDecision } from '#kernel';
 import { Controller } from '@nestjs/common';
 import {
   Acting,
@@ -16,7 +17,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { EndPoll } from '#governance/polls/poll.commands.ts';
 import type { ProposalState } from '#governance/proposal-state/machine.ts';
-import { admittedFilter, type ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { newestVisibleProposals, type ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import {
   sessionKindsCallableBy,
@@ -48,11 +49,7 @@ const MAX_PROPOSALS_OFFERED = 40;
 /** What the council has already voted on at its table is not offered. */
 async function listUndecidedProposals(visit: Visit): Promise<ProposalRow[]> {
   const tables = await readRecordTables(visit);
-  const { proposal } = tables.governance;
-  const shown = admittedFilter(visit.viewer);
-  return UNDECIDED.flatMap(
-    (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_PROPOSALS_OFFERED }).rows,
-  )
+  return UNDECIDED.flatMap((state) => newestVisibleProposals(tables.governance, visit.viewer, state, MAX_PROPOSALS_OFFERED))
     .filter((row) => !findRecordInPlaceOf(tables, row, visit.now))
     .slice(0, MAX_PROPOSALS_OFFERED);
 }
@@ -78,7 +75,7 @@ export class CallingPages {
     const all = await listUndecidedProposals(visit);
     const tables = await visit.read(sessionsView);
     const calling = {
-      lastPlace: tables.session.list({ order: 'newest' }).rows.find(({ enteredAt }) => enteredAt === null)?.place,
+      lastPlace: tables.session.list({ order: 'newest' }).rows.find(({ key, enteredAt }) => enteredAt === null && seesDecision(viewer, key))?.place,
       kind,
       kinds,
       limits,

@@ -1,4 +1,5 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
+import { publicIfSessionIs } from './subject.ts';
 import type { ComponentChildren } from 'preact';
 import { type EmergencyRule, BODIES, hasCouncil, isForCouncil } from '#community';
 import { articleFor, msOfDuration } from '#kernel';
@@ -365,7 +366,7 @@ export function ReviseAgendaPage({
               ))}
             </ol>
           </ConcurrentEditGuard>
-          <PublicNote visit={visit} when="decision" />
+          <PublicNote visit={visit} when={publicIfSessionIs(visit, row.key)} />
           <AgendaFields visit={visit} kind="ordinary" proposals={proposals} governance={governance} before={agenda} />
           <div class="acts">
             <button class="btn">{words.save}</button>

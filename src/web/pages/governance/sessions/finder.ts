@@ -1,7 +1,10 @@
 // Finds meetings by their title, agenda and minutes, and their agreements.
+import { seesDecision } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { mayReadAgreement } from '#governance/sessions/minutes/minutes.queries.ts';
 import type { SessionRow } from '#governance/sessions/sessions.queries.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { showAgreement } from '#governance/sessions/records/tasks.queries.ts';
@@ -26,9 +29,14 @@ function toCandidate({ words, say }: Visit, row: SessionRow, texts: readonly (st
 async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   if (!mayReadEveryDecision(visit)) return [];
   const { session, item, note } = await visit.read(sessionsView);
+  const { proposal } = await visit.read(protocolStatusView);
+  const notes = note.find(wanted).rows.filter((row) => {
+    const itemId = row.key.slice(`${row.session}/`.length);
+    return seesDecision(visit.viewer, row.session, proposal.get(itemId)?.key);
+  });
   const proposals = item.count() === 0 ? [] : await findProposals(visit, wanted);
   const passages = [
-    ...note.find(wanted).rows.map((row) => ({ id: row.session, text: row.note })),
+    ...notes.map((row) => ({ id: row.session, text: row.note })),
     ...item.find(wanted).rows.map((row) => ({ id: row.session, text: row.words })),
     ...proposals.flatMap(({ key, title }) =>
       item
@@ -36,7 +44,7 @@ async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
         .rows.map((row) => ({ id: row.session, text: title })),
     ),
     ...session.find(wanted).rows.map(({ key }) => ({ id: key, text: null })),
-  ];
+  ].filter(({ id }) => seesDecision(visit.viewer, id));
   return [...Map.groupBy(passages, ({ id }) => id)].map(([id, own]) =>
     toCandidate(
       visit,
@@ -49,7 +57,8 @@ async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
 async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   if (!mayReadEveryDecision(visit)) return [];
   const tables = await readRecordTables(visit);
-  return tables.sessions.agreement.find(wanted).rows.map((row) => ({
+  const found = tables.sessions.agreement.find(wanted).rows.filter((row) => mayReadAgreement(visit.viewer, row));
+  return found.map((row) => ({
     href: `/agreements/${row.key}`,
     title: shortenToExcerpt(row.text, 120),
     texts: [row.text],

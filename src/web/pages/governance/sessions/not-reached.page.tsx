@@ -1,4 +1,5 @@
 // Offers a session the items that the last one did not reach.
+import { isDecisionPublic } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -27,7 +28,9 @@ export function NotReached({ visit, row, tables, governance, room, possible }: P
   const at = `/sessions/${row.key}`;
   const label = (title: string) => [words.add, <span class="unseen">: {title}</span>];
   const readVotes = (last: string) => readItemVotes(governance, last, !findMeetingObstacle(visit, room.tables, last));
-  const offers = listItemsNotReached(tables, row, readVotes).flatMap((item) => {
+  // One tap must not publish what was written for a private meeting.
+  const mayCopyFrom = (last: string) => isDecisionPublic(visit.viewer, last) || !isDecisionPublic(visit.viewer, row.key);
+  const offers = listItemsNotReached(tables, row, readVotes, mayCopyFrom).flatMap((item) => {
     if ('words' in item)
       return (
         <ListItem title={item.words}>

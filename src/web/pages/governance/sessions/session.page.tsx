@@ -24,6 +24,7 @@ import { LastTime } from './minutes/approval.tsx';
 import { NotReached } from './not-reached.page.tsx';
 import { PaperFoot, PaperHead } from './paper.tsx';
 import { describeSeries, WhatFollows } from './series.page.tsx';
+import { publicIfSessionIs } from './subject.ts';
 
 /** For example: `Under way since 18:04`. */
 export function describeRunningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
@@ -275,7 +276,7 @@ function CallOffForm({ visit, seen: { row } }: Props) {
             name="reason"
             label={callOff.reason}
             hint={row.series ? `${callOff.hint} ${callOff.repeats}` : callOff.hint}
-            publicWhen="decision"
+            publicWhen={publicIfSessionIs(visit, row.key)}
             rows={2}
             required
           />

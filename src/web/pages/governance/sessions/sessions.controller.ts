@@ -2,6 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { admissionsOf, listRoleHolders } from '#community';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, PublicUrl, type Html, SeeOther } from '#http';
+import { seesDecision } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { shareableOriginOf } from '#web/pages/community/people/shareable-origin.ts';
@@ -57,8 +58,8 @@ export class SessionPages {
       limit: MAX_STEWARDS_NAMED,
     }).rows.flatMap(({ name }) => name ?? []);
     const listed = {
-      ahead: query['after'] === undefined ? upcomingSessions(tables) : [],
-      over: pastSessions(tables, query['after']),
+      ahead: query['after'] === undefined ? upcomingSessions(tables).filter(({ key }) => seesDecision(viewer, key)) : [],
+      over: pastSessions(tables, viewer, query['after']),
       callers: say.list(stewards, 'disjunction'),
       canCall: community !== undefined && sessionKindsCallableBy(viewer, community.rules).length > 0,
     };

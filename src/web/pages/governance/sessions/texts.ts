@@ -42,6 +42,7 @@ export const sessions = {
   seeAgenda: 'Back to the meeting',
   empty: 'Nothing is on the agenda yet.',
   unseen: 'A proposal that is not public',
+  unseenMeeting: 'A meeting that is not public',
   changed: 'Its text has changed since the meeting was called, so this meeting cannot decide it.',
   print: 'Print',
   source: message<{ address: string; entry: string }>('{address}, as of entry {entry} in the record'),

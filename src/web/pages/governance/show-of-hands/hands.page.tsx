@@ -1,6 +1,7 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { ballotsNeededForQuorum } from '#community';
-import { seesAllDecisions, readsCommunity } from '#kernel';
+import { readsCommunity, seesDecision } from '#kernel';
+import { MeetingLink } from '../sessions/meeting-link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -107,12 +108,12 @@ export function HandsProgress({ visit, seen }: Props) {
 export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
   const { hands } = visit.words.sessions;
   const seen = await loadShowOfHands(visit, row);
-  const { key, title, beginsAt, place } = seen.session;
+  const { key, beginsAt, place } = seen.session;
   return (
     <Section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'} title={hands.title}>
       <p>
-        {seesAllDecisions(visit.viewer) ? <a href={visit.to(`/sessions/${key}`)}>{title}</a> : title},{' '}
-        {visit.formatDayAndTime(beginsAt)}, {place}
+        <MeetingLink visit={visit} meeting={seen.session} />, {visit.formatDayAndTime(beginsAt)}
+        {seesDecision(visit.viewer, key) && `, ${place}`}
       </p>
       <p>
         {hands.noBallots} {describeRoomTerms(visit, row)}

@@ -125,7 +125,7 @@ export class CaseFileController {
   }
 
   private async select(visit: Visit, { takeTurn }: Download): Promise<{ subject: Subject; selection: Selection }> {
-    const { isInvolvedIn, isAccusation: _, ...viewer } = visit.viewer;
+    const { isInvolvedIn, isKeptToMembers: _, ...viewer } = visit.viewer;
     const throwNotFound = () => notFound('case file', visit.path);
     const subject = subjectFromPath(visit, await RecordNames.of(visit)) ?? throwNotFound();
     const asking = { by: viewer.person ?? 'case-files', asOf: visit.position };

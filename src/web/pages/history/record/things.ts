@@ -8,7 +8,7 @@ import { gatheringsView } from '#defence/gatherings';
 import { incidentById, incidentsView, wholeIncidentOf } from '#defence/incidents';
 import { incidentTitle } from '#web/pages/defence/incidents/subject.ts';
 import { mandatesView, pollsView, sessionsView } from '#governance';
-import { maySee } from '#kernel';
+import { maySee, seesDecision } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { reportTitle } from '#web/pages/defence/sabotage/report.ts';
@@ -50,12 +50,12 @@ export async function loadThings(visit: Visit) {
     documentary: (id) => thingAt(`/documentaries/${id}`, documentaries.documentary.get(id)?.title),
     gathering: (id) => thingAt(`/gatherings/${id}`, gatherings.gathering.get(id)?.title),
     poll: (id) => thingAt(`/polls/${id}`, maySee(viewer, ['community']) && poll.get(id)?.question),
-    session: (id) => thingAt(`/sessions/${id}`, maySee(viewer, [{ decision: id }]) && sessions.session.get(id)?.title),
+    session: (id) => thingAt(`/sessions/${id}`, seesDecision(viewer, id) && sessions.session.get(id)?.title),
     agreement(id) {
       const row = sessions.agreement.get(id);
       return thingAt(
         `/agreements/${id}`,
-        row && maySee(viewer, [{ decision: row.session }]) && shortenToExcerpt(row.text, 70),
+        row && seesDecision(viewer, row.session, id) && shortenToExcerpt(row.text, 70),
       );
     },
     container(id) {

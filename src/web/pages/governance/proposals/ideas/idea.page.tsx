@@ -1,7 +1,6 @@
 // The page of a proposal that has not been submitted: its words, and the discussion about them.
 import { originOfMeasure } from '#chronicle/adoption';
 import { AdoptedFromNote } from '#web/pages/chronicle/adoption/origin.tsx';
-import { wouldPublishDecisions } from '#web/pages/community/charter/changes.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -34,7 +33,7 @@ function AuthorButtons({ visit, seen: { row, possible } }: ProposalProps) {
 
 export function IdeaPage({ visit, seen }: ProposalProps) {
   const { row, stage, state, explanation, possible } = seen;
-  const { decisions, charter } = visit.words;
+  const { decisions } = visit.words;
   const { measure } = row;
   const prose = writtenProseOf(visit, row);
   return (
@@ -52,11 +51,6 @@ export function IdeaPage({ visit, seen }: ProposalProps) {
       {seen.resolution}
       <AdoptedFromNote visit={visit} origin={originOfMeasure(measure)} />
       {(!isOnlyWords(row) || seen.effect.requires.length > 0) && <ProposalEffect visit={visit} seen={seen} />}
-      {stage === 'undecided' && wouldPublishDecisions(visit, measure) && (
-        <p class="explanation">
-          <b>{charter.publishesPast}</b>
-        </p>
-      )}
       {possible.submit && !visit.isPast ? (
         <AuthorButtons visit={visit} seen={seen} />
       ) : (

@@ -1,5 +1,5 @@
 // Asks an idea's author whether to submit it as it stands, or to choose first what it should decide.
-import { decisionsArePublic } from '#community';
+import { isDecisionPublic } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
@@ -15,7 +15,7 @@ export function SubmissionPage({ sheet, row }: { readonly sheet: Sheet; readonly
   const renderStarts = (starts: readonly StartingPoint[]) => (
     <StartingPointList sheet={sheet} starts={starts.filter((start) => start !== 'resolution')} idea={row.key} />
   );
-  const isPublic = decisionsArePublic(visit.community?.rules ?? {});
+  const isPublic = isDecisionPublic(visit.viewer, row.key);
   return (
     <div class="idea">
       <a class="back" href={at}>

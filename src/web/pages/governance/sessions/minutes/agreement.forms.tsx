@@ -28,7 +28,7 @@ import type { RecordStanding } from '#governance/proposal-state/record-standing.
 import { readRecordStanding } from '#governance/sessions/records/standing.ts';
 import { listRecordedVotes } from '../../council-table/records.ts';
 import { readRecordTables } from '../../council-table/standing.ts';
-import { loadSession } from '../subject.ts';
+import { loadSession, publicIfSessionIs } from '../subject.ts';
 
 class FilledAgreement extends StatedAgreement {
   @Optional()
@@ -82,7 +82,8 @@ async function loadItem(visit: Visit) {
       (table.item ?? (listed && table.proposal)) === itemId &&
       canHaveTask(readRecordStanding(tables, table, visit.now)),
   );
-  return { ...subject, details, itemId, decisions: votes.map(({ row }) => ({ id: row.key, name: row.title })) };
+  const isForMembers = !publicIfSessionIs(visit, subject.row.key, listed && 'proposal' in listed ? listed.id : undefined);
+  return { ...subject, details, isForMembers, itemId, decisions: votes.map(({ row }) => ({ id: row.key, name: row.title })) };
 }
 
 type SessionSubject = Awaited<ReturnType<typeof loadSession>>;

@@ -10,7 +10,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { writtenOf, type AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
+import { findVisibleAgreement, listAgreements, writtenOf, type AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
 import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
 import { describeChange, describeObjections } from '#governance/sessions/paper/outcomes.ts';
 import { mayWriteMinutes } from '#governance/sessions/possible.ts';
@@ -37,7 +37,7 @@ function Replacement({ visit, tables, row }: Props & { readonly row: AgreementRo
     [isApproved ? words.replaces : words.willReplace, row.replaces],
   ] as const;
   return related.map(([title, id]) => {
-    const other = id === null ? undefined : tables.sessions.agreement.get(id);
+    const other = id === null ? undefined : findVisibleAgreement(tables.sessions, visit.viewer, id);
     return (
       other && (
         <Section title={title}>
@@ -96,7 +96,7 @@ export function AgreementPage({ visit, tables, agreement }: Props & { readonly a
       ? words.headline({ day: say.day(row.agreedAt) })
       : [`${nameStanding(visit, row.vote)}:`];
   const voice = voiceOf(visit);
-  const { text, objections } = writtenOf(tables.sessions, row.session);
+  const { text, objections } = writtenOf(tables.sessions, visit.viewer, row.session);
   // A change would name whoever was to do it.
   const changes = isAgreed(row) ? text.changes.filter(({ subject }) => subject === row.key) : [];
   const marks = [
@@ -169,7 +169,7 @@ export function AgreementsPage({ visit, tables, page }: Props & { readonly page:
 export async function renderLatestAgreements(visit: Visit) {
   if (!seesAllDecisions(visit.viewer) || visit.query['after'] !== undefined) return undefined;
   const tables = await readRecordTables(visit);
-  const { rows: latest, next } = tables.sessions.agreement.list({ order: 'newest', limit: MAX_UNDER_DECIDED });
+  const { rows: latest, next } = listAgreements(tables.sessions, visit.viewer, { limit: MAX_UNDER_DECIDED });
   const rows = latest.filter((row) => isAgreed(showAgreement(tables, row, visit.now)));
   const { all } = visit.words.minutes;
   return (

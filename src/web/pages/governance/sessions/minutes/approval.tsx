@@ -1,5 +1,6 @@
 // What a session starts with: the earlier minutes, their approval, the objections to them, and what is still to do.
 import { hasLeft } from '#community';
+import { seesDecision } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -7,6 +8,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
+  listAgreements,
   minutesBefore,
   textOf,
   toObjection,
@@ -100,6 +102,7 @@ export function ObjectionsTo({ visit, tables, session, objections, isReadOnly = 
 function StandingObjections({ visit, tables, row }: LastTimeProps) {
   const standing = [...tables.objection.scan()]
     .filter(({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by))
+    .filter(({ session, agreement }) => seesDecision(visit.viewer, session, agreement ?? undefined))
     .toReversed();
   if (standing.length === 0) return null;
   const words = visit.words.minutes.object;
@@ -142,8 +145,8 @@ function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list:
 export function LastTime(props: LastTimeProps) {
   const { visit, tables, row } = props;
   const { lastTime: words, all } = visit.words.minutes;
-  const [last, ...older] = minutesBefore(tables, row, visit.community?.rules);
-  const page = tables.agreement.list({ where: { state: 'to-do' }, limit: MAX_TO_DO });
+  const [last, ...older] = minutesBefore(tables, row, visit.community?.rules).filter((one) => seesDecision(visit.viewer, one.row.key));
+  const page = listAgreements(tables, visit.viewer, { state: 'to-do', order: 'oldest', limit: MAX_TO_DO });
   const toDo = page.rows.filter(({ session }) => session !== row.key);
   return (
     <>

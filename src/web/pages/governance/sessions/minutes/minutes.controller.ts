@@ -5,7 +5,6 @@ import { shareableOriginOf } from '#web/pages/community/people/shareable-origin.
 import { formatPublicKey } from '#history/proofs';
 import { Proofs } from '#history/proofs/proofs.service.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, PublicUrl, type Html, SeeOther } from '#http';
-import { defined } from '#kernel';
 import { Optional } from '#validation';
 import { Forms } from '#web/forms.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -15,7 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import { readRoomTables } from '../../room/room.ts';
 import { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { TickAgreement, WithdrawMinutesObjection } from '#governance/sessions/minutes/minutes.commands.ts';
-import type { AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
+import { findVisibleAgreement, listAgreements, type AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
 import { AGREEMENT_STATES } from '#governance/sessions/minutes/minutes.rows.ts';
 import { composePaper } from '#governance/sessions/paper/paper.ts';
 import { SHARE_SCRIPTS } from '../../proposals/share.tsx';
@@ -41,8 +40,8 @@ class FilledTick {
   readonly back?: string;
 }
 
-const requireAgreement = ({ params: { agreement = '' } }: Visit, tables: SessionTables): AgreementRow =>
-  tables.agreement.get(agreement) ?? notFound('agreement', agreement);
+const requireAgreement = ({ viewer, params: { agreement = '' } }: Visit, tables: SessionTables): AgreementRow =>
+  findVisibleAgreement(tables, viewer, agreement) ?? notFound('agreement', agreement);
 
 @Controller()
 export class MinutesPages {
@@ -86,10 +85,7 @@ export class MinutesPages {
   async agreements(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(sessionsView);
     const state = AGREEMENT_STATES.find((one) => one === visit.query['state']);
-    const page = tables.agreement.list({
-      order: 'newest',
-      ...defined({ after: visit.query['after'], where: state && { state } }),
-    });
+    const page = listAgreements(tables, visit.viewer, { state, after: visit.query['after'] });
     const main = AgreementsPage({ visit, tables: await readRecordTables(visit), page });
     return this.pages.show(visit, { title: visit.words.minutes.all.title, main });
   }
