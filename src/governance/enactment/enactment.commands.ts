@@ -14,7 +14,7 @@ export class VetoProposal extends OnProposal {
   @IsIn(VETO_GROUNDS)
   readonly ground!: VetoGround;
 
-  @Doc('The guardian’s reasons, which are public.')
+  @Doc('The guardian’s reasons, which are as public as the proposal.')
   @IsText(10_000)
   @PublicText('decision')
   readonly reasons!: string;

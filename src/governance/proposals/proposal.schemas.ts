@@ -109,7 +109,7 @@ const enactmentDelaysSchema = {
 const veto = objectOf<VetoShown>({
   guardian: { type: 'string', format: 'uuid', description: 'The guardian’s id.' },
   ground: { ...ground, description: 'The ground for the veto.' },
-  reasons: { type: 'string', description: 'The guardian’s reasons, which are public.' },
+  reasons: { type: 'string', description: 'The guardian’s reasons, which are as public as the proposal.' },
   at: { type: 'string', format: 'date-time', description: 'When the veto was cast.' },
 });
 export const PROPOSAL_NAME_FIELDS = ['proposer'] as const;

@@ -163,7 +163,7 @@ function noteIfPartyExists({ people, words }: Visit, measure: Measure): string |
 function noteTermsEnded(visit: Visit, tables: GovernanceTables, measure: Measure): string[] {
   if (measure.kind !== 'recall-role') return [];
   const name = visit.capitalisedName(measure.person);
-  return findVotesWon(listWonTerms(tables), measure).filter((id) => seesDecision(visit.viewer, id)).map((id) =>
+  return findVotesWon(listWonTerms(tables), measure).map((id) =>
     visit.words.decisions.elections.won.ends({ name, title: tables.proposal.require(id).title }),
   );
 }
