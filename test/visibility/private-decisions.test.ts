@@ -151,7 +151,7 @@ describe('while decisions are kept to members', () => {
   });
 
   test('no page shows it to a visitor or to an outside party', async () => {
-    expect(await pagesWithMark(new Browser(town.url))).toEqual([]);
+    expect(await pagesWithMark(new Browser(town.url), `/record?about=protocol:${resolution}`)).toEqual([]);
     expect(await pagesWithMark(await browserOf(town.service, town.merle.id))).toEqual([]);
   });
 

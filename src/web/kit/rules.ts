@@ -19,7 +19,10 @@ export const isAnnulled = (tables: Milestones | undefined, proposal: string): bo
 
 /** Reads a rule's history once. The function gives the version at a position. Before the first, it gives the latest. */
 export function createRuleLinker(tables: Milestones, ruleId: string): (position: number) => RuleLink | undefined {
-  const versions = [...tables.milestone.scan({ about: ruleId })].filter(({ what }) => what !== 'protocol-ended');
+  // A vote is no rule, and its title may be private.
+  const versions = [...tables.milestone.scan({ about: ruleId })].filter(
+    ({ what }) => what === 'protocol-enacted' || what === 'barrier-raised',
+  );
   return (position) => {
     const version = versions.findLast(({ since }) => since <= position) ?? versions.at(-1);
     if (!version) return undefined;

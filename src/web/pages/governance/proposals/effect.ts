@@ -26,7 +26,7 @@ import { labelOptions, nameCandidate, optionTitleOf } from './candidates.ts';
 import { describeReElection, hasMissedSeat, hasStayedOn, noteIfCandidateLeft, isPartlyEnacted } from './seating.ts';
 import { isStatement, proposalStageOf, isStillAhead } from './state.ts';
 import { compareWithProtocol, type ProtocolChanges } from './protocol-changes.tsx';
-import { after, readsCommunity, seesDecision } from '#kernel';
+import { after, readsCommunity } from '#kernel';
 import { findVotesWon, isWhollyForgone, listWonTerms } from '#governance/protocol-status/won-terms.queries.ts';
 
 export interface OptionShown {
@@ -52,9 +52,10 @@ type Called = Pick<ProposalRow, 'frozenAt' | 'holders'>;
 
 /** Once a vote is called, the rules that its measure names keep the titles that the voters saw. */
 const ruleTitleLookup = ({ viewer }: Visit, tables: GovernanceTables | undefined, vote?: Called) => (id: string) => {
-  const resolution = tables?.resolution.get(id);
-  if (resolution) return seesDecision(viewer, id) ? resolution.title : undefined;
-  return tables && findRuleLink(tables, id, vote?.frozenAt ?? Infinity)?.title;
+  if (!tables) return undefined;
+  const decision = findVisibleProposal(tables, viewer, id);
+  const rule = findRuleLink(tables, id, vote?.frozenAt ?? Infinity);
+  return (rule ?? (decision && tables.resolution.get(id)) ?? decision)?.title;
 };
 
 /** Replaces the first sentence about a role for somebody who is re-elected to it. */
