@@ -17,7 +17,20 @@ import { documentariesView, listFixedReports, type DocumentaryTables, type Repor
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
 import { applyAnswers, phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
-import { instantOf, maySee, msOf, defined, type Instant, type Quantity, type Rejection, type Role, type Unit, type Viewer, dayOf, readsCommunity } from '#kernel';
+import {
+  instantOf,
+  maySee,
+  msOf,
+  defined,
+  type Instant,
+  type Quantity,
+  type Rejection,
+  type Role,
+  type Unit,
+  type Viewer,
+  dayOf,
+  readsCommunity,
+} from '#kernel';
 import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';

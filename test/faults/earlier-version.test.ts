@@ -139,7 +139,9 @@ test.each([
   await pass({ seconds: 1 });
   await done(url, 'PUT', `${path}/ballot`, { token: zara, body: { choice: 'yes' } });
   await pass({ days: 30 });
-  expect((await done(url, 'GET', `${path}?waitFor=${running.stores.log.head().position}`, { token: zara })).body).toMatchObject({
+  expect(
+    (await done(url, 'GET', `${path}?waitFor=${running.stores.log.head().position}`, { token: zara })).body,
+  ).toMatchObject({
     certificate: { yes: 1 },
   });
   expect(await differingViews(place.path)).toEqual([]);

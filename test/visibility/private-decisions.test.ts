@@ -109,7 +109,12 @@ async function readablePaths(): Promise<string[]> {
     method === 'get' && path !== '/feed' ? path : [],
   );
   const downloads = ['/case-files/vote/{proposal}', '/proposals.csv', '/sessions.csv', '/resolutions.csv'];
-  const searches = [`/proposals?search=${MARK}&limit=1`, '/record?about={proposal}', '/record?about={session}', '/documentaries/{documentary}/report'];
+  const searches = [
+    `/proposals?search=${MARK}&limit=1`,
+    '/record?about={proposal}',
+    '/record?about={session}',
+    '/documentaries/{documentary}/report',
+  ];
   return [...documented, ...downloads, ...searches, '/events?limit=10000'].flatMap(fillIn);
 }
 
@@ -123,7 +128,14 @@ async function pathsWithMark(who: Pick<Somebody, 'token'>): Promise<string[]> {
 
 /** Follows links from the front page, and returns the pages that show the mark. It opens a few pages of each kind. */
 async function pagesWithMark(browser: Browser, ...starts: string[]): Promise<string[]> {
-  const queue = new Set([...starts, '/', '/?wall', `/?asOf=${whilePublic}`, '/proposals?all=1', '/protocols/copper/share']);
+  const queue = new Set([
+    ...starts,
+    '/',
+    '/?wall',
+    `/?asOf=${whilePublic}`,
+    '/proposals?all=1',
+    '/protocols/copper/share',
+  ]);
   const opened = new Map<string, number>();
   const found: string[] = [];
   for (const path of queue) {

@@ -61,7 +61,8 @@ async function readComparison(read: ReadView, scope: Scope, shown: Dashboard): P
     kind,
     custody: shown.custody && (await readCustodyTotals(read, scope, period, shown.custody.unit)),
     keptFromOutsiders: shown.keptFromOutsiders && wasFounded ? countKept(readRefusals(defence, scope, [period])) : null,
-    turnout: shown.votes && showVotes(countVotes(governance, [period], scope.timeZone, scope.clearance.includes)).turnout,
+    turnout:
+      shown.votes && showVotes(countVotes(governance, [period], scope.timeZone, scope.clearance.includes)).turnout,
   };
 }
 

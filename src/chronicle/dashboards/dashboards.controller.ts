@@ -123,7 +123,9 @@ export class DashboardsController {
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
     const query = { measure, period, today, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
-    return timeDependentAnswer(position, { rows: await readSeries(read, { ...query, ...defined({ includes: clearance.includes }) }) });
+    return timeDependentAnswer(position, {
+      rows: await readSeries(read, { ...query, ...defined({ includes: clearance.includes }) }),
+    });
   }
 
   @Get('dashboard')

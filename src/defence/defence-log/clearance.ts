@@ -25,6 +25,7 @@ export function clearanceOf(viewer: Viewer): Clearance {
     totals: everything || viewer.totalsArePublic === true,
     outflows: everything || viewer.outflowsArePublic === true,
     decisions: everything || seesAllDecisions(viewer),
-    ...(!everything && hasPrivatePast(viewer) && { includes: (proposal: string) => isDecisionPublic(viewer, proposal) }),
+    ...(!everything &&
+      hasPrivatePast(viewer) && { includes: (proposal: string) => isDecisionPublic(viewer, proposal) }),
   };
 }

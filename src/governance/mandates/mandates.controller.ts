@@ -173,7 +173,11 @@ export class EmergencyController {
     'Newest first. Until a decision is ratified, its subject cannot be decided in an emergency again, even after it expires.',
   )
   @Answers('EmergencyDecision', decisionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter, @Viewing() viewer: Viewer) {
+  async list(
+    @Reading() at: Reading,
+    @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter,
+    @Viewing() viewer: Viewer,
+  ) {
     const { position, tables } = await this.views.read(mandatesView, at);
     const page = readVisiblePage(viewer, emergencyReaders, (later) =>
       tables.decision.list({

@@ -107,7 +107,10 @@ export function* listCoursesUnderWay({ proposal: proposals, admission }: Governa
  * way. Rival proposals for one code share a course, named after the one that is furthest along.
  * @param includes leaves out some proposals, but not what they put in force
  */
-export function listProtocolCourses(governance: GovernanceTables, includes = (_proposal: string): boolean => true): ProtocolCourse[] {
+export function listProtocolCourses(
+  governance: GovernanceTables,
+  includes = (_proposal: string): boolean => true,
+): ProtocolCourse[] {
   const courses = new Map<string, ProtocolCourse>();
   const isShown = ({ kind, proposal }: Phase): boolean => kind === 'in-force' || includes(proposal);
   for (const { key, kind, rule, title, state, proposal, materials, phases } of governance.course.scan())

@@ -66,11 +66,18 @@ export const addUpVotes = (votes: readonly Omit<VoteCount, 'votes'>[]): VoteCoun
 });
 
 /** @param steps periods that follow each other without a gap */
-export function countVotes(governance: GovernanceTables, steps: readonly Period[], timeZone: string, includes = (_proposal: string): boolean => true): VoteCount[] {
+export function countVotes(
+  governance: GovernanceTables,
+  steps: readonly Period[],
+  timeZone: string,
+  includes = (_proposal: string): boolean => true,
+): VoteCount[] {
   const first = steps[0];
   const last = steps.at(-1);
   if (!first || !last) return [];
-  const votes = findVotesDecidedIn(governance, { from: first.from, to: last.to }, timeZone).filter(({ proposal }) => includes(proposal));
+  const votes = findVotesDecidedIn(governance, { from: first.from, to: last.to }, timeZone).filter(({ proposal }) =>
+    includes(proposal),
+  );
   const days = votes.map((vote) => dayDecided(vote, timeZone));
   let end = 0;
   return steps.map(({ to }) => {

@@ -51,7 +51,12 @@ export class SessionDocuments {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
       const lapsed = minutes.uncounted.length > 0 ? await this.readLapsed(minutes.text.session, position, readAt) : [];
-      counted.push({ ...toReadableMinutes(minutes, viewer), readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
+      counted.push({
+        ...toReadableMinutes(minutes, viewer),
+        readAt,
+        lapsed,
+        ...(then && findInvited(then.tables, minutes.text)),
+      });
     }
     return counted;
   }

@@ -317,7 +317,11 @@ export class SessionController {
   @Public()
   @Describes('List council sessions', 'The most recently convened first.')
   @Answers('Session', sessionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter, @Viewing() viewer: Viewer) {
+  async list(
+    @Reading() at: Reading,
+    @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter,
+    @Viewing() viewer: Viewer,
+  ) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const where = { ...(state === undefined ? {} : { state }), ...(kind === undefined ? {} : { kind }) };
     const page = readPageOfDecisions(viewer, (later) =>

@@ -7,7 +7,11 @@ import type { Visit } from '../visit.ts';
  * The note for one field or for a whole form. There is none if the charter keeps such text to members, or if the page
  * is that of a private proposal.
  */
-export function publicNoteFor({ community, words, viewer, params, query }: Visit, when: PublicWhen | undefined, scope: 'field' | 'form') {
+export function publicNoteFor(
+  { community, words, viewer, params, query }: Visit,
+  when: PublicWhen | undefined,
+  scope: 'field' | 'form',
+) {
   const notes = words.form.public[scope];
   const proposal = params['proposal'] ?? query['idea'] ?? '';
   const areDecisionsPublic = decisionsArePublic(community?.rules ?? {}) && !viewer.isKeptToMembers?.(proposal);

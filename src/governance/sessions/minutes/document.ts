@@ -214,7 +214,11 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const approvedHere = eventsOfType(events, 'MinutesApproved')
     .filter(({ data }) => data.approvedIn === session)
     .map(({ data }) => foldText(events, data.session))
-    .map((earlier) => ({ session: earlier.session, title: earlier.title, ...describeApproving(events, earlier, text) }));
+    .map((earlier) => ({
+      session: earlier.session,
+      title: earlier.title,
+      ...describeApproving(events, earlier, text),
+    }));
   const later = text.approved && foldText(events, text.approved.approvedIn);
   const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);

@@ -102,9 +102,7 @@ const noteReaders = ({ session, item }: InMinutes & { readonly item: AgendaItem 
   { decision: session, ...('proposal' in item && { part: item.proposal }) },
 ];
 
-const agreementReaders = ({ session, agreement }: OnAgreement) => [
-  { decision: session, part: agreement },
-];
+const agreementReaders = ({ session, agreement }: OnAgreement) => [{ decision: session, part: agreement }];
 
 export const minutesEvents = describeEvents<MinutesEvent>({
   ItemNoted: { wire: 'governance.item-noted.v1', visibility: noteReaders },

@@ -79,7 +79,11 @@ export const toObjection = (row: ObjectionRow): Objection => ({
 });
 
 /** The part of a session's minutes that the view has, as far as the viewer may read it. */
-export const writtenOf = (tables: SessionTables, viewer: Viewer, session: string): Pick<Minutes, 'text' | 'objections'> => ({
+export const writtenOf = (
+  tables: SessionTables,
+  viewer: Viewer,
+  session: string,
+): Pick<Minutes, 'text' | 'objections'> => ({
   text: toReadableText(textOf(tables, session), viewer),
   objections: [...tables.objection.scan({ session })].map(toObjection),
 });
@@ -88,7 +92,11 @@ const readersOf = ({ session, key }: AgreementRow): Audience[] => [{ decision: s
 
 export const mayReadAgreement = (viewer: Viewer, row: AgreementRow): boolean => maySee(viewer, readersOf(row));
 
-export function findVisibleAgreement({ agreement }: SessionTables, viewer: Viewer, id: string): AgreementRow | undefined {
+export function findVisibleAgreement(
+  { agreement }: SessionTables,
+  viewer: Viewer,
+  id: string,
+): AgreementRow | undefined {
   const row = agreement.get(id);
   return row && mayReadAgreement(viewer, row) ? row : undefined;
 }
@@ -97,7 +105,11 @@ export function findVisibleAgreement({ agreement }: SessionTables, viewer: Viewe
 export const listAgreements = (
   { agreement }: SessionTables,
   viewer: Viewer,
-  { state, order = 'newest', ...page }: RequestedPage & { readonly state?: AgreementState | undefined; readonly order?: 'oldest' | 'newest' },
+  {
+    state,
+    order = 'newest',
+    ...page
+  }: RequestedPage & { readonly state?: AgreementState | undefined; readonly order?: 'oldest' | 'newest' },
 ): Page<AgreementRow> =>
   readVisiblePage(viewer, readersOf, (later) =>
     agreement.list({ ...toPageOptions(page, later), order, ...(state && { where: { state } }) }),

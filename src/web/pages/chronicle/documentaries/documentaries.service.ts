@@ -96,7 +96,9 @@ export class Documentaries {
   ): Promise<Report | undefined> {
     const dayAt = (position: number) => dayOf(createPositionTimeLookup(this.log)(position), visit.say.timeZone);
     const published = figuresAsOf === null ? undefined : { position: figuresAsOf, day: dayAt(figuresAsOf) };
-    return period ? buildPeriodReport(visit, period, { published, publishedAt: figuresAsOf ?? since, isGross, saysProposed }) : undefined;
+    return period
+      ? buildPeriodReport(visit, period, { published, publishedAt: figuresAsOf ?? since, isGross, saysProposed })
+      : undefined;
   }
 
   /**
@@ -110,7 +112,13 @@ export class Documentaries {
     const report =
       period && before && isSamePeriod(period, before.period)
         ? await this.buildReport(visit, before)
-        : period && (await buildPeriodReport(visit, period, { published: now, publishedAt: now.position, isGross: true, saysProposed: true }));
+        : period &&
+          (await buildPeriodReport(visit, period, {
+            published: now,
+            publishedAt: now.position,
+            isGross: true,
+            saysProposed: true,
+          }));
     const published = await readStories(visit);
     return ReportPreview({
       visit,

@@ -23,7 +23,9 @@ export async function loadPublishedVotes(visit: Visit, at: number, isBefore3: bo
   }
   function wasBegunInPrivate(row: ProposalRow | undefined): boolean {
     if (!row) return false;
-    return Boolean(proposals.getAt(row.key, openedAt)) || wasBegunInPrivate(proposals.get(findCopiedProposal(row) ?? ''));
+    return (
+      Boolean(proposals.getAt(row.key, openedAt)) || wasBegunInPrivate(proposals.get(findCopiedProposal(row) ?? ''))
+    );
   }
   return (proposal, certifiedAt) => certifiedAt <= at && !wasBegunInPrivate(proposals.get(proposal));
 }

@@ -64,7 +64,12 @@ export function describeVoteResult(
 const findWinningTitle = ({ title, prose, measure, elected, winners }: ProposalRow): string | undefined =>
   elected === null || winners?.length !== 1 ? undefined : decidedTextOf({ title, prose, measure }, elected).title;
 
-async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed: boolean, wasPublic?: WasPublic): Promise<DecidedVote[]> {
+async function findDecidedVotes(
+  visit: Visit,
+  { start, end }: Span,
+  saysProposed: boolean,
+  wasPublic?: WasPublic,
+): Promise<DecidedVote[]> {
   const { report: words } = visit.words.documentaries;
   const tables = await visit.read(protocolStatusView);
   function* scanDecidedVotes() {

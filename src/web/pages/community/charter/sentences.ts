@@ -1,5 +1,19 @@
 // Describes each of the charter's rules in a sentence or two.
-import { USUAL_ADMISSION, minimumHoldersOf, NOTHING_PUBLIC, OFFICES, recoveryWaitOf, requiredSponsors, USUAL_LARGE_DIFFERENCE, USUAL_PRIVACY, decisionsArePublic, type DecisionRule, type Fraction, type Rules, hasCouncil } from '#community';
+import {
+  USUAL_ADMISSION,
+  minimumHoldersOf,
+  NOTHING_PUBLIC,
+  OFFICES,
+  recoveryWaitOf,
+  requiredSponsors,
+  USUAL_LARGE_DIFFERENCE,
+  USUAL_PRIVACY,
+  decisionsArePublic,
+  type DecisionRule,
+  type Fraction,
+  type Rules,
+  hasCouncil,
+} from '#community';
 import { closeResultContestPeriodOf } from '#governance';
 import { msOfDuration, type Duration } from '#kernel';
 import { formatDuration, humaniseCode, formatPercentOrFraction } from '#web/kit/clause.ts';

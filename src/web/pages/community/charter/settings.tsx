@@ -132,9 +132,7 @@ type Tree = Readonly<Record<string, unknown>>;
 const UNSTATED = { admission: USUAL_ADMISSION, privateDecisions: true };
 
 const getSettingValue = (rules: object, setting: Setting): unknown =>
-  setting
-    .split('.')
-    .reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], { ...UNSTATED, ...rules });
+  setting.split('.').reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], { ...UNSTATED, ...rules });
 
 function setValueAtPath(tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;

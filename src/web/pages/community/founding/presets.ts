@@ -40,6 +40,13 @@ export const PRESETS = [
   {
     name: 'town',
     settings,
-    rules: { ...FOUNDING_RULES, canvass: { days: 2 }, recovery: { days: 7 }, holds: true, privateDecisions: true, emergency: USUAL_EMERGENCY },
+    rules: {
+      ...FOUNDING_RULES,
+      canvass: { days: 2 },
+      recovery: { days: 7 },
+      holds: true,
+      privateDecisions: true,
+      emergency: USUAL_EMERGENCY,
+    },
   },
 ] as const satisfies readonly RulesForm[];

@@ -54,7 +54,9 @@ export class CallPages {
       ...(tables ? listRunningCalls(tables, now) : []).map(({ key, occasion, subject }) =>
         occasion === 'rally' ? subject : key,
       ),
-      ...rally.list({ order: 'newest' }).rows.flatMap(({ key, until }) => (now < until && seesDecision(viewer, key) ? key : [])),
+      ...rally
+        .list({ order: 'newest' })
+        .rows.flatMap(({ key, until }) => (now < until && seesDecision(viewer, key) ? key : [])),
     ];
     const main = CallListPage({
       visit,

@@ -33,7 +33,9 @@ async function loadEmergencyDecisions(visit: Visit) {
         title: governance.proposal.get(row.key)?.title ?? '',
         isOvertaken: isOvertaken(mandates, governance, row, visit.now),
       }));
-  const page = readVisiblePage(visit.viewer, emergencyReaders, (later) => decision.list(newestAfter(later ?? visit.query['decisions'])));
+  const page = readVisiblePage(visit.viewer, emergencyReaders, (later) =>
+    decision.list(newestAfter(later ?? visit.query['decisions'])),
+  );
   const pending = toItems([...decision.scan({ ratified: false })]).filter(isPending);
   return {
     decisions: pending.filter(({ what }) => what === 'protocol-adopted'),

@@ -228,7 +228,9 @@ export function DecidedPage({ visit, tables, decided, agreed }: DecidedProps) {
   const { decisions } = visit.words;
   const { say } = visit;
   const count = tables.milestone.count({ what: 'vote-decided' });
-  const [first, rest] = hasPrivatePast(visit.viewer) ? decisions.headline.opened : decisions.headline.decided({ count, formatted: say.number(count) });
+  const [first, rest] = hasPrivatePast(visit.viewer)
+    ? decisions.headline.opened
+    : decisions.headline.decided({ count, formatted: say.number(count) });
   return (
     <>
       <BoardHeadline visit={visit} tables={tables}>

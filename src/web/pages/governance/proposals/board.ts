@@ -110,7 +110,8 @@ export function listDecided({ viewer, query: { after } }: Visit, tables: Governa
     const row = findVisibleProposal(tables, viewer, about);
     return row && findDecidingVote(tables, row)?.since === since ? [{ row, decidedAt: at }] : [];
   });
-  const isPastOpening = hasPrivatePast(viewer) && votes.rows.some(({ since }) => since < (viewer.decisionsOpenedAt ?? 0));
+  const isPastOpening =
+    hasPrivatePast(viewer) && votes.rows.some(({ since }) => since < (viewer.decisionsOpenedAt ?? 0));
   return isPastOpening ? { rows } : { ...votes, rows };
 }
 

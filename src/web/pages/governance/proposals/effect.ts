@@ -51,12 +51,14 @@ export interface Effect {
 type Called = Pick<ProposalRow, 'frozenAt' | 'holders'>;
 
 /** Once a vote is called, the rules that its measure names keep the titles that the voters saw. */
-const ruleTitleLookup = ({ viewer }: Visit, tables: GovernanceTables | undefined, vote?: Called) => (id: string) => {
-  if (!tables) return undefined;
-  const decision = findVisibleProposal(tables, viewer, id);
-  const rule = findRuleLink(tables, id, vote?.frozenAt ?? Infinity);
-  return (rule ?? (decision && tables.resolution.get(id)) ?? decision)?.title;
-};
+const ruleTitleLookup =
+  ({ viewer }: Visit, tables: GovernanceTables | undefined, vote?: Called) =>
+  (id: string) => {
+    if (!tables) return undefined;
+    const decision = findVisibleProposal(tables, viewer, id);
+    const rule = findRuleLink(tables, id, vote?.frozenAt ?? Infinity);
+    return (rule ?? (decision && tables.resolution.get(id)) ?? decision)?.title;
+  };
 
 /** Replaces the first sentence about a role for somebody who is re-elected to it. */
 function withReElection(visit: Visit, measure: Measure, vote: Called | undefined, sentences: readonly string[]) {

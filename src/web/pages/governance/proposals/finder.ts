@@ -59,7 +59,9 @@ export const findProposals = oncePerSearch(async (visit, wanted): Promise<readon
   // The index holds no names, so a title such as "Ada becomes a steward" is found through the person.
   const people = new Set((await findPeopleMatching(visit, wanted)).flatMap((some) => some.slice(0, MAX_PEOPLE)));
   return [
-    ...tables.proposal.find({ ...wanted, where: admittedFilter(viewer) }).rows.filter((row) => mayReadProposal(viewer, row)),
+    ...tables.proposal
+      .find({ ...wanted, where: admittedFilter(viewer) })
+      .rows.filter((row) => mayReadProposal(viewer, row)),
     ...readVisible(listProposalsAbout(tables, [...people], wanted.limit)),
   ];
 });

@@ -38,10 +38,9 @@ const withTimeZone = ({ words, say }: Visit, when: string): string =>
 export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: string): ChatMessage | undefined {
   if (!mayShare(visit) || !isVotingOpen(row) || row.closesAt === null) return undefined;
   // A chat may have readers who are not members, so the title is the one that visitors see.
-  const { title } =
-    mayQuote(visit, row)
-      ? regenerateTitles(row, () => undefined, visit.say.language)
-      : { title: visit.words.sessions.unseen };
+  const { title } = mayQuote(visit, row)
+    ? regenerateTitles(row, () => undefined, visit.say.language)
+    : { title: visit.words.sessions.unseen };
   const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
   const say = isForCouncil(row) ? visit.words.council.share : visit.words.sharing.vote;
   return { lines: [say({ title, until })], url: `${origin}/proposals/${row.key}` };

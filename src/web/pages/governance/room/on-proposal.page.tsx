@@ -73,7 +73,9 @@ export async function renderRoomOutcome(visit: Visit, row: ProposalRow) {
       <WithdrawalOffer {...props} />
       <MoveAgainOffer {...props} />
       <p class="foot">
-        {second && mayReadProposal(visit.viewer, second) && <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>}
+        {second && mayReadProposal(visit.viewer, second) && (
+          <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>
+        )}
         <MeetingLink visit={visit} meeting={meeting} />
       </p>
     </section>

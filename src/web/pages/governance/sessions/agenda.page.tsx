@@ -221,7 +221,14 @@ function AddItemForm({ visit, seen: { row } }: SessionProps) {
   const { item: words } = visit.words.sessions;
   return (
     <PostForm action={`/sessions/${row.key}/items`} class="add-item no-print">
-      <Field visit={visit} name="words" label={words.label} publicWhen={publicIfSessionIs(visit, row.key)} required autocomplete="off" />
+      <Field
+        visit={visit}
+        name="words"
+        label={words.label}
+        publicWhen={publicIfSessionIs(visit, row.key)}
+        required
+        autocomplete="off"
+      />
       <button class="btn line">{words.add}</button>
     </PostForm>
   );

@@ -49,7 +49,9 @@ const MAX_PROPOSALS_OFFERED = 40;
 /** What the council has already voted on at its table is not offered. */
 async function listUndecidedProposals(visit: Visit): Promise<ProposalRow[]> {
   const tables = await readRecordTables(visit);
-  return UNDECIDED.flatMap((state) => newestVisibleProposals(tables.governance, visit.viewer, state, MAX_PROPOSALS_OFFERED))
+  return UNDECIDED.flatMap((state) =>
+    newestVisibleProposals(tables.governance, visit.viewer, state, MAX_PROPOSALS_OFFERED),
+  )
     .filter((row) => !findRecordInPlaceOf(tables, row, visit.now))
     .slice(0, MAX_PROPOSALS_OFFERED);
 }
@@ -75,7 +77,9 @@ export class CallingPages {
     const all = await listUndecidedProposals(visit);
     const tables = await visit.read(sessionsView);
     const calling = {
-      lastPlace: tables.session.list({ order: 'newest' }).rows.find(({ key, enteredAt }) => enteredAt === null && seesDecision(viewer, key))?.place,
+      lastPlace: tables.session
+        .list({ order: 'newest' })
+        .rows.find(({ key, enteredAt }) => enteredAt === null && seesDecision(viewer, key))?.place,
       kind,
       kinds,
       limits,

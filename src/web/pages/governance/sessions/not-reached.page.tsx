@@ -29,7 +29,8 @@ export function NotReached({ visit, row, tables, governance, room, possible }: P
   const label = (title: string) => [words.add, <span class="unseen">: {title}</span>];
   const readVotes = (last: string) => readItemVotes(governance, last, !findMeetingObstacle(visit, room.tables, last));
   // One tap must not publish what was written for a private meeting.
-  const mayCopyFrom = (last: string) => isDecisionPublic(visit.viewer, last) || !isDecisionPublic(visit.viewer, row.key);
+  const mayCopyFrom = (last: string) =>
+    isDecisionPublic(visit.viewer, last) || !isDecisionPublic(visit.viewer, row.key);
   const offers = listItemsNotReached(tables, row, readVotes, mayCopyFrom).flatMap((item) => {
     if ('words' in item)
       return (

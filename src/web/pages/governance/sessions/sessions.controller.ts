@@ -58,7 +58,8 @@ export class SessionPages {
       limit: MAX_STEWARDS_NAMED,
     }).rows.flatMap(({ name }) => name ?? []);
     const listed = {
-      ahead: query['after'] === undefined ? upcomingSessions(tables).filter(({ key }) => seesDecision(viewer, key)) : [],
+      ahead:
+        query['after'] === undefined ? upcomingSessions(tables).filter(({ key }) => seesDecision(viewer, key)) : [],
       over: pastSessions(tables, viewer, query['after']),
       callers: say.list(stewards, 'disjunction'),
       canCall: community !== undefined && sessionKindsCallableBy(viewer, community.rules).length > 0,

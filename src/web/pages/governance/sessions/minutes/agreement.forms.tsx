@@ -82,8 +82,18 @@ async function loadItem(visit: Visit) {
       (table.item ?? (listed && table.proposal)) === itemId &&
       canHaveTask(readRecordStanding(tables, table, visit.now)),
   );
-  const isForMembers = !publicIfSessionIs(visit, subject.row.key, listed && 'proposal' in listed ? listed.id : undefined);
-  return { ...subject, details, isForMembers, itemId, decisions: votes.map(({ row }) => ({ id: row.key, name: row.title })) };
+  const isForMembers = !publicIfSessionIs(
+    visit,
+    subject.row.key,
+    listed && 'proposal' in listed ? listed.id : undefined,
+  );
+  return {
+    ...subject,
+    details,
+    isForMembers,
+    itemId,
+    decisions: votes.map(({ row }) => ({ id: row.key, name: row.title })),
+  };
 }
 
 type SessionSubject = Awaited<ReturnType<typeof loadSession>>;

@@ -10,7 +10,12 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findVisibleAgreement, listAgreements, writtenOf, type AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
+import {
+  findVisibleAgreement,
+  listAgreements,
+  writtenOf,
+  type AgreementRow,
+} from '#governance/sessions/minutes/minutes.queries.ts';
 import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
 import { describeChange, describeObjections } from '#governance/sessions/paper/outcomes.ts';
 import { mayWriteMinutes } from '#governance/sessions/possible.ts';

@@ -145,7 +145,9 @@ function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list:
 export function LastTime(props: LastTimeProps) {
   const { visit, tables, row } = props;
   const { lastTime: words, all } = visit.words.minutes;
-  const [last, ...older] = minutesBefore(tables, row, visit.community?.rules).filter((one) => seesDecision(visit.viewer, one.row.key));
+  const [last, ...older] = minutesBefore(tables, row, visit.community?.rules).filter((one) =>
+    seesDecision(visit.viewer, one.row.key),
+  );
   const page = listAgreements(tables, visit.viewer, { state: 'to-do', order: 'oldest', limit: MAX_TO_DO });
   const toDo = page.rows.filter(({ session }) => session !== row.key);
   return (

@@ -14,7 +14,11 @@ import type { Visit } from '#web/visit.ts';
 import { readRoomTables } from '../../room/room.ts';
 import { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { TickAgreement, WithdrawMinutesObjection } from '#governance/sessions/minutes/minutes.commands.ts';
-import { findVisibleAgreement, listAgreements, type AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
+import {
+  findVisibleAgreement,
+  listAgreements,
+  type AgreementRow,
+} from '#governance/sessions/minutes/minutes.queries.ts';
 import { AGREEMENT_STATES } from '#governance/sessions/minutes/minutes.rows.ts';
 import { composePaper } from '#governance/sessions/paper/paper.ts';
 import { SHARE_SCRIPTS } from '../../proposals/share.tsx';
