@@ -292,12 +292,14 @@ describe('once decisions are opened up again', () => {
     await does(mira, `POST /proposals/${idea}/submission`);
     await does(zara, `POST /proposals/${idea}/admission`);
     await does(oren, `POST /proposals/${pending}/comments`, { text: marked('Said later.') });
+    const before = head();
     const agreements = await meetInPublic();
     await town.readsAll(mira, '/proposals', '/sessions', '/record');
     ids['proposal']?.push(idea, pending, opening, fresh);
     ids['session']?.push(series, meeting);
     ids['agreement']?.push(...agreements);
-    ids['position'] = Array.from({ length: head() }, (_, i) => String(i + 1));
+    // Proofs have the audience of their events, and `/events` covers all the earlier ones.
+    ids['position'] = Array.from({ length: head() - before }, (_, i) => String(before + i + 1));
   });
 
   test('a visitor finds no earlier word on any route, now or in the past', async () => {
