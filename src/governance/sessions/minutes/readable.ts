@@ -7,6 +7,11 @@ import type { MinutesItem, MinutesText } from './text.ts';
 const seesItem = (viewer: Viewer, session: string, item: MinutesItem): boolean =>
   !('proposal' in item) || seesDecision(viewer, session, item.proposal);
 
+function withoutNotes(noted: MinutesItem): MinutesItem {
+  const { note: _, earlierNotes: __, ...item } = noted;
+  return item;
+}
+
 export function toReadableText(text: MinutesText, viewer: Viewer): MinutesText {
   if (readsCommunity(viewer)) return text;
   const { session, items, agreements, changes } = text;
@@ -14,7 +19,6 @@ export function toReadableText(text: MinutesText, viewer: Viewer): MinutesText {
     ...items.filter((item) => !seesItem(viewer, session, item)).map(({ id }) => id),
     ...agreements.map(({ agreement }) => agreement).filter((id) => !seesDecision(viewer, session, id)),
   ]);
-  const withoutNotes = ({ note: _, earlierNotes: __, ...item }: MinutesItem): MinutesItem => item;
   return {
     ...text,
     items: items.map((item) => (hidden.has(item.id) ? withoutNotes(item) : item)),
