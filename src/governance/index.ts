@@ -125,7 +125,6 @@ export {
   partiesConcernedBy,
   personsConcernedBy,
   sharedTermOf,
-  singleMeasuresOf,
   type ElectionMethod,
   type Measure,
   type Option,

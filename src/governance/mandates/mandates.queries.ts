@@ -1,5 +1,5 @@
 // Queries on the view of mandates.
-import { seesDecision, type Audience, type Instant, type Viewer } from '#kernel';
+import type { Audience, Instant } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import type { mandatesView } from './mandates.view.ts';
@@ -15,10 +15,6 @@ export type EmergencyDecisionRow = Read<typeof mandatesView.tables.decision.colu
 export const emergencyReaders = ({ key, what }: EmergencyDecisionRow): Audience[] => [
   what === 'barrier-raised' ? 'public' : { decision: key },
 ];
-
-/** Those of the newest rallies that the viewer may read. */
-export const listNewestRallies = ({ rally }: ReaderOf<typeof mandatesView.tables>, viewer: Viewer, limit: number) =>
-  rally.list({ order: 'newest', limit }).rows.filter(({ key }) => seesDecision(viewer, key));
 
 /** Whether an emergency decision's time is not up, but what it decided has been undone, replaced or outlived. */
 export function isOvertaken(
