@@ -23,6 +23,7 @@ import {
   instantOf,
   maySee,
   msOf,
+  defined,
   type Instant,
   type Quantity,
   type Rejection,
@@ -188,7 +189,9 @@ export class Visit {
   /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
     const { decisionsArePublic = false, totalsArePublic = false, outflowsArePublic = false } = this.viewer;
-    const viewer = { ...PUBLIC, decisionsArePublic, totalsArePublic, outflowsArePublic };
+    const { decisionsOpenedAt, isKeptToMembers } = this.viewer;
+    const kept = defined({ decisionsOpenedAt, isKeptToMembers });
+    const viewer = { ...PUBLIC, ...kept, decisionsArePublic, totalsArePublic, outflowsArePublic };
     return new Visit({ ...this.facts, viewer, signIn: undefined });
   }
 

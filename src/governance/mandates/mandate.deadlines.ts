@@ -1,5 +1,5 @@
 // The ends of barriers and rallies, as calendars show them.
-import { defined, seesAllDecisions, type Viewer } from '#kernel';
+import { defined, seesDecision, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Deadline } from '../calendar/deadline.words.ts';
 import type { BarrierRow } from './mandates.queries.ts';
@@ -15,7 +15,7 @@ function toDeadline({ key, title, until, ifRatified, since }: Ending, what: Dead
 
 export function mandateDeadlines({ barrier, rally }: ReaderOf<typeof mandatesView.tables>, viewer: Viewer): Deadline[] {
   const barriers = barrier.list({ ...NEWEST, where: { state: 'raised' } }).rows;
-  const rallies = seesAllDecisions(viewer) ? rally.list(NEWEST).rows : [];
+  const rallies = rally.list(NEWEST).rows.filter(({ key }) => seesDecision(viewer, key));
   return [
     ...barriers.map((row) => toDeadline(row, 'barrier-ends', `/barriers/${row.key}`)),
     ...rallies.map((row) => toDeadline(row, 'rally-ends', '/rallies')),

@@ -1,5 +1,5 @@
 // Queries on the view of mandates.
-import type { Instant } from '#kernel';
+import type { Audience, Instant } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import type { mandatesView } from './mandates.view.ts';
@@ -10,6 +10,11 @@ export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>
   [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
 export type EmergencyDecisionRow = Read<typeof mandatesView.tables.decision.columns>;
+
+/** A barrier is public, whoever raised it. */
+export const emergencyReaders = ({ key, what }: EmergencyDecisionRow): Audience[] => [
+  what === 'barrier-raised' ? 'public' : { decision: key },
+];
 
 /** Whether an emergency decision's time is not up, but what it decided has been undone, replaced or outlived. */
 export function isOvertaken(

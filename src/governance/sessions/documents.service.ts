@@ -11,6 +11,7 @@ import type { Minutes } from './minutes/document.ts';
 import { withWordsOf } from './minutes/earlier-words.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { findInvited, listAgendaTitles } from './minutes/minutes.queries.ts';
+import { toReadableMinutes } from './minutes/readable.ts';
 import type { TermsOfVotes } from './paper/annex.ts';
 import { createVoice } from './paper/line.ts';
 import { composePaper, type CountedMinutes } from './paper/paper.ts';
@@ -53,7 +54,7 @@ export class SessionDocuments {
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
       const lapsed = minutes.uncounted.length > 0 ? await this.readLapsed(minutes.text.session, position, readAt) : [];
       counted.push({
-        ...withWordsOf(tables, minutes),
+        ...toReadableMinutes(withWordsOf(tables, minutes), viewer),
         readAt,
         lapsed,
         ...(then && findInvited(then.tables, minutes.text)),

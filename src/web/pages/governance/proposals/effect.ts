@@ -51,8 +51,14 @@ export interface Effect {
 type Called = Pick<ProposalRow, 'frozenAt' | 'holders'>;
 
 /** Once a vote is called, the rules that its measure names keep the titles that the voters saw. */
-const ruleTitleLookup = (tables: GovernanceTables | undefined, vote?: Called) => (id: string) =>
-  tables && (tables.resolution.get(id) ?? findRuleLink(tables, id, vote?.frozenAt ?? Infinity))?.title;
+const ruleTitleLookup =
+  ({ viewer }: Visit, tables: GovernanceTables | undefined, vote?: Called) =>
+  (id: string) => {
+    if (!tables) return undefined;
+    const decision = findVisibleProposal(tables, viewer, id);
+    const rule = findRuleLink(tables, id, vote?.frozenAt ?? Infinity);
+    return (rule ?? (decision && tables.resolution.get(id)) ?? decision)?.title;
+  };
 
 /** Replaces the first sentence about a role for somebody who is re-elected to it. */
 function withReElection(visit: Visit, measure: Measure, vote: Called | undefined, sentences: readonly string[]) {
@@ -92,7 +98,7 @@ export function describeMeasureEffects(
     ];
   }
   return [
-    ...withReElection(visit, measure, vote, measureInWords(visit, measure, ruleTitleLookup(tables, vote))),
+    ...withReElection(visit, measure, vote, measureInWords(visit, measure, ruleTitleLookup(visit, tables, vote))),
     ...warnOfOutsideAuditor(visit, measure, vote),
     ...describeRuleChanges(visit, measure).map(({ rule, becomes }) => `${rule}: ${becomes}`),
   ];
@@ -216,7 +222,7 @@ export function describeProposalEffect(visit: Visit, tables: GovernanceTables, r
   return {
     sentences: [
       ...(isStatement(measure) ? [visit.words.decisions.nothingElse] : []),
-      ...withReElection(visit, measure, row, measureInWords(visit, measure, ruleTitleLookup(tables, row))),
+      ...withReElection(visit, measure, row, measureInWords(visit, measure, ruleTitleLookup(visit, tables, row))),
       ...warnOfOutsideAuditor(visit, measure, row),
       ...noteEmergencyLimit(visit, row),
       ...notesOn(measure),

@@ -5,6 +5,7 @@ import { recordView } from '#history/record';
 import { LogReader, Secrets, SeeOther, type Html } from '#http';
 import { EventCatalogue } from '#kernel';
 import { scanOwnEntries } from '#personal/erasure/own-data.ts';
+import { CommandExecutor } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { isKnownReader, redirectPathForUnknownReader } from '#web/pages/community/people/way-in.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -20,6 +21,7 @@ export class OwnDataPages {
     private readonly log: LogReader,
     private readonly catalogue: EventCatalogue,
     private readonly secrets: Secrets,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('entries')
@@ -28,10 +30,11 @@ export class OwnDataPages {
     // Only a lock closes this page.
     if (!visit.phone) return new SeeOther('/my-page');
     const { log, catalogue, secrets } = this;
+    const { folds } = this.executor;
     const { viewer, position, query } = visit;
     const [acts, record] = await Promise.all([visit.read(actsView), visit.read(recordView)]);
     const after = Math.min(Math.max(0, Math.trunc(Number(query['cursor'])) || 0), position);
-    const found = scanOwnEntries(viewer, { log, catalogue, secrets, acts, record, position }, after)
+    const found = scanOwnEntries(viewer, { log, catalogue, folds, secrets, acts, record, position }, after)
       .take(ENTRIES_PER_PAGE + 1)
       .toArray();
     const entries = found.slice(0, ENTRIES_PER_PAGE);
