@@ -22,6 +22,7 @@ export function publicNoteFor(
     picture: publicityOf(community).pictures ? notes.anybody : undefined,
     outflow: areOutflowsPublic(publicityOf(community)) ? notes.anybody : undefined,
     link: notes.link,
+    party: publicityOf(community).names ? notes.anybody : undefined,
   };
   return when && byKind[when];
 }
