@@ -60,7 +60,7 @@ interface Origin {
 }
 
 export const originFold: Fold<ProposalEvent, Origin> = {
-  name: 'proposal-origin',
+  name: 'proposal-to-take-back',
   initial: { isCopy: false, files: {} },
   evolve(state, { type, data }) {
     if (type === 'ProposalDrafted') return { ...state, isCopy: data.corrects !== undefined, renews: data.renews };
