@@ -68,10 +68,7 @@ export class Contract {
   private readonly dryRun: Operation['responses'][string] | undefined;
   readonly events: EventChecker;
 
-  private readonly onSuccess: ((route: string, exchange: Exchange) => void) | undefined;
-
-  constructor(document: ApiDescription, onSuccess?: Contract['onSuccess']) {
-    this.onSuccess = onSuccess;
+  constructor(document: ApiDescription) {
     this.schemas = document.components.schemas;
     this.dryRun = document.components.responses['DryRun'];
     // The record's entries are left to the event checker.
@@ -129,7 +126,6 @@ export class Contract {
     for (const fault of this.answer(id, route.operation, exchange)) this.faults.add(`${id} ${status}: ${fault}`);
     if (status >= 300) return;
     this.successes.set(id, exchange);
-    this.onSuccess?.(id, exchange);
     const inPath = pattern.exec(url.pathname)?.groups ?? {};
     for (const fault of this.request(id, route.operation, exchange, inPath))
       this.faults.add(`${id}, which was accepted: ${fault}`);

@@ -266,7 +266,8 @@ export class TestTown {
     const reach = async (wanted: string): Promise<void> => {
       for (const proposal of proposals) {
         for (;;) {
-          const { state } = (await done(this.url, 'GET', `/proposals/${proposal}?waitFor=${await this.head()}`)).body;
+          const { state } = (await this.does(this.zara, `GET /proposals/${proposal}?waitFor=${await this.head()}`))
+            .body;
           if (state === wanted) break;
           if (state === 'failed') throw new Error('the founders are too few to grant a role');
           await clock.passes(step);

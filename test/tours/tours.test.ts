@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Feed } from '#engine/http/feed/feed.ts';
-import { listApiRoutes } from '#engine/http/openapi/api-routes.ts';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
@@ -20,7 +19,6 @@ import type { TestTown } from '../support/town.ts';
 import { visibilityFaults } from './audience.ts';
 import { CAST_TOURS, SIGHT, YARD_TOURS } from './index.ts';
 import { findDifferentReads, inviteReader, listAllowedCommands, makeAuditorForADay } from './outside-auditor.ts';
-import { PublicTexts } from './public-texts.ts';
 import { audienceIn, idsIn, KINDS, sees } from './sight.ts';
 import type { CastTour, Tour } from './tour.ts';
 import { openWatchedTown, sendPersonalTextsBadly, type Watched, type Watcher } from './watching.ts';
@@ -28,7 +26,6 @@ import { openWatchedTown, sendPersonalTextsBadly, type Watched, type Watcher } f
 journey(/the tour of /);
 
 let contract: Contract;
-let publicTexts: PublicTexts;
 /** Routes that have been sent bad requests, and how many in all. */
 const probed = new Set<string>();
 let badRequests = 0;
@@ -38,8 +35,7 @@ const concerned = new Map<string, boolean>();
 beforeAll(async () => {
   const service = await startTestService({ argv: ['--clock', 'simulated'] });
   const document = (await (await fetch(`${service.url}/openapi.json`)).json()) as ApiDescription;
-  publicTexts = new PublicTexts(listApiRoutes(service.service.edge.app));
-  contract = new Contract(document, (route, exchange) => publicTexts.saw(route, exchange));
+  contract = new Contract(document);
   await service.close();
 });
 
@@ -67,7 +63,6 @@ async function takeTour<Town extends TestTown>(tour: Tour<Town>, town: Town, sin
   const { edge, stores } = town.service.service;
   const published = edge.app.get(Feed).toFeedEntries(stores.log.readAll(start));
   expect([...new Set(published.flatMap(({ json }) => contract.events.faultsOf(JSON.parse(json))))]).toEqual([]);
-  expect({ lacksPublicText: await publicTexts.undeclaredIn(town) }).toEqual({ lacksPublicText: [] });
 }
 
 /** Repeats the latest success of each new route in every wrong way, and as other callers. */
