@@ -13,7 +13,11 @@ import type { SendingParts } from './mail-runner.ts';
 import { retryWhileUnavailable } from './retry.ts';
 
 /** After these, a file may have neither an uploader nor a use. */
-const ABANDONING = new Set(['PersonErased', 'AttachmentRemoved'].map((type) => catalogue.describe(type).wire));
+const ABANDONING = new Set(
+  ['PersonErased', 'AttachmentRemoved', 'ProposalWithdrawn', 'ProposalExpired'].map(
+    (type) => catalogue.describe(type).wire,
+  ),
+);
 
 /** Another replica was faster, or somebody else has just uploaded the file. */
 function ignoreNothingToDo(error: unknown): void {

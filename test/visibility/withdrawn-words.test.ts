@@ -57,7 +57,7 @@ async function addNote(path: string, text: string): Promise<string> {
 
 test('a note that is withdrawn takes the words of the report that quotes it along', async () => {
   const { incident, path } = await raiseAlarm('Tap');
-  const [quoted, other] = [await addNote(path, 'Tomaz cut\nthe hose.'), await addNote(path, 'A van left.')];
+  const [quoted, other] = [await addNote(path, 'Tomaz cut\nthe hose.'), await addNote(path, 'dawn')];
   const statement = 'At dawn: Tomaz cut the hose.';
   const report = `/sabotage/${await town.makes(town.kaito, 'POST /sabotage', { incident, statement })}`;
   await town.does(town.kaito, `DELETE ${other}`);
@@ -92,12 +92,14 @@ test('an edited comment and a withdrawn report of an attempt are gone', async ()
   });
 });
 
-test('a gathering loses its earlier title, and the announcements that were taken down', async () => {
+test('a gathering loses its earlier title and places, and the announcements that were taken down', async () => {
   const plan = { where: 'The yard', startsAt: town.in({ days: 9 }), endsAt: town.in({ days: 10 }), programme: [] };
-  const path = `/gatherings/${await town.makes(town.zara, 'POST /gatherings', { ...plan, title: 'For Wanda' })}`;
+  const tea = { title: 'Tea', startsAt: plan.startsAt };
+  const first = { ...plan, title: 'For Wanda', where: 'At Wanda’s', programme: [{ ...tea, where: 'Wanda’s porch' }] };
+  const path = `/gatherings/${await town.makes(town.zara, 'POST /gatherings', first)}`;
   const announcement = await town.makes(town.zara, `POST ${path}/announcements`, { text: 'Wanda is ill.' });
   await expectGone('Wanda', town.zara, [path], async () => {
-    await town.does(town.zara, `PUT ${path}`, { ...plan, title: 'A farewell' });
+    await town.does(town.zara, `PUT ${path}`, { ...plan, title: 'A farewell', programme: [tea] });
     await town.does(town.zara, `DELETE ${path}/announcements/${announcement}`);
   });
 });
@@ -111,6 +113,27 @@ test('the earlier words of a statement in a dispute are for its author and the j
     town.does(town.kaito, `PUT ${path}/statements/${statements[0]?.key}`, { statement: 'It was short.' }),
   );
   expect(await town.reads(town.mira, path)).toMatchObject({ statements: [{ wordings: [{ text: 'It was short.' }] }] });
+});
+
+test.each(['before', 'during'])('an item that is taken off the agenda %s the meeting is gone', async (when) => {
+  const { zara } = town;
+  const word = `Ximena-${when}`;
+  const meeting = { title: 'Round', place: 'Shed', beginsAt: town.in({ days: 1 }) };
+  const items = [{ words: `${word} stole` }, { words: 'Tea' }, { words: 'The roof' }];
+  const path = `/sessions/${await town.makes(zara, 'POST /sessions', { ...meeting, items })}`;
+  if (when === 'during') {
+    await town.passes({ days: 1 });
+    await town.does(zara, `POST ${path}/opening`);
+    await town.does(zara, `POST ${path}/notes`, { item: 3, note: 'It leaks.' });
+  }
+  const before = await town.passes({});
+  expect(await findWord(town.mira, word, [path], before)).toEqual(expect.arrayContaining([path, '/events']));
+  await town.does(zara, `PUT ${path}/agenda`, { items: [{ words: 'Tea' }] });
+  expect(await findWord(town.mira, word, [path, `${path}/agenda`, `${path}/minutes`], before)).toEqual([]);
+  expect(await pageOf(town.anke, asOf(path, before))).toContain(word);
+  // An item with a note stays in the minutes.
+  expect((await pageOf(town.mira, asOf(path, before))).includes('The roof')).toBe(when === 'during');
+  await town.passes({ days: 3 });
 });
 
 test('minutes that are corrected before their approval say that they were, but not what they said', async () => {

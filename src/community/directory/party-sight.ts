@@ -25,12 +25,14 @@ function createNameTest(viewer: Viewer, today: CommunityTables): (id: string) =>
   const represented = viewer.parties.flatMap((id) => today.party.get(id)?.kind ?? []);
   // A carrier or a facility has to choose whom to hand our material to.
   const delivers = represented.some((kind) => kind !== 'external');
+  // A suspended member is still on every roll, and must know whom a vote is about.
+  const stillVotes = viewer.isInvolvedIn?.('') === true;
   const lastRepresented = viewer.person === undefined ? undefined : today.sentBy.get(viewer.person)?.party;
   return (id) => {
     const row = today.party.get(id);
     // A retired entry is a mistake or a double, so its name is like a former one. Nobody can correct it any more.
     if (!row || row.standing === 'retired') return false;
-    if (delivers || id === lastRepresented || today.namedByRule.get(id)) return true;
+    if (delivers || stillVotes || id === lastRepresented || today.namedByRule.get(id)) return true;
     const isFacility = row.kind === 'facility';
     const isOnOurSide = isFacility || row.kind === 'carrier';
     return (areNamesPublic && !isFacility) || (represented.length > 0 && isOnOurSide);

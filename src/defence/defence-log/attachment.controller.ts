@@ -1,8 +1,8 @@
 // Routes for attaching files to a proposal, and for reading them. They are here because a removed file stays readable
 // while a report, a handover or a case cites it.
-import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
-import type { FastifyReply } from 'fastify';
-import { communityRejections } from '#community';
+import { Controller, Delete, Get, Header, Post, Req, Res, type StreamableFile } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { communityRejections, PUBLIC } from '#community';
 import { findAttachment, listAttachments, maySeeAttachments, textsView } from '#governance';
 import { AttachFile, RemoveAttachment } from '#governance/deliberation/attachment.commands.ts';
 import {
@@ -15,6 +15,7 @@ import {
   ForLinkedPersons,
   notFound,
   PathId,
+  phoneOf,
   Reading,
   Rejects,
   rowOf,
@@ -114,12 +115,15 @@ export class AttachmentController {
     @PathId('attachment', 'The attachment’s id.') id: string,
     @Reading() at: Reading,
     @Viewing() viewer: Viewer,
+    @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
     const { position, tables } = await this.views.read(textsView, at);
     const file = findAttachment(tables, this.readerOf(viewer), proposal, id) ?? notFound('attachment', id);
     void reply.header('biolithic-position', String(position));
-    return this.downloads.download({ ...file, key: file.hash }, viewer, { name: file.name ?? undefined });
+    // The file stays on a shared phone, so it is the copy that every member gets.
+    const reader = phoneOf(request)?.active ? PUBLIC : viewer;
+    return this.downloads.download({ ...file, key: file.hash }, reader, { name: file.name ?? undefined });
   }
 
   private readerOf(viewer: Viewer) {

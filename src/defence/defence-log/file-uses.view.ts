@@ -1,13 +1,13 @@
 // The view of who uploaded each file and what uses it. It decides whether a file can be read, and when it is deleted.
 import type { EvidenceEvent, PersonErased } from '#community';
 import type { CaseEvent, LotEvent, PhotosEvent } from '#custody';
-import type { PollingEvent, ProposalEvent } from '#governance';
+import type { PollingEvent, ProposalEvent, TableVoteEvent } from '#governance';
 import { json, oneOf, temporal, view, type FormatNoticed, type Row, type RowsOf } from '#runtime';
 import type { IncidentEvent } from '../incidents/index.ts';
 import type { SabotageEvent } from '../sabotage/sabotage.ts';
 
 /**
- * - `removed`: it was taken off a proposal, and nothing else uses it.
+ * - `removed`: it was taken off a proposal, or that was withdrawn, and nothing else uses it.
  * - `abandoned`: nothing uses it, and everybody who uploaded it was erased. It is about to be deleted.
  */
 type FileState = 'open' | 'removed' | 'abandoned' | 'deleted';
@@ -82,6 +82,21 @@ const keepEvidence = ({ data, actor }: Citing<{ readonly evidence: readonly stri
 const keepScan = ({ data, actor }: Citing<{ readonly scan: string }>, rows: Rows): void =>
   keepCited(rows, [data.scan], actor);
 
+type OfProposal = { readonly data: { readonly proposal: string } };
+
+const listFiles = ({ data }: OfProposal, rows: Rows): string[] =>
+  Object.values(rows.proposal.cell(data.proposal, 'files') ?? {});
+
+function keepVotedFiles(event: OfProposal, rows: Rows): void {
+  for (const hash of listFiles(event, rows)) keepFile(rows, hash);
+}
+
+/** A proposal that has ended cannot be revised, so nobody could take its files off. */
+const releaseFiles = (change: Partial<FileUse>) => (event: OfProposal, rows: Rows) => {
+  for (const hash of listFiles(event, rows))
+    changeFile(rows, hash, ({ attachments }) => ({ attachments: attachments - 1, ...change }));
+};
+
 function noteUpload(rows: Rows, hash: string, by: string): void {
   const count = rows.uploader.cell(by, 'count') ?? 0;
   rows.upload.open(`${by}.${count}`, { hash });
@@ -98,11 +113,12 @@ type FileEvent =
   | PhotosEvent
   | PollingEvent
   | ProposalEvent
-  | SabotageEvent;
+  | SabotageEvent
+  | TableVoteEvent;
 
 export const fileUsesView = view<FileEvent>()({
   name: 'file-uses',
-  version: 1,
+  version: 2,
   tables,
   project: {
     FormatNoticed({ data }, rows) {
@@ -131,9 +147,10 @@ export const fileUsesView = view<FileEvent>()({
       rows.proposal.change(proposal, { files });
       changeFile(rows, hash, ({ attachments }) => ({ attachments: attachments - 1, wasRemoved: true }));
     },
-    ProposalFrozen({ data }, rows) {
-      for (const hash of Object.values(rows.proposal.cell(data.proposal, 'files') ?? {})) keepFile(rows, hash);
-    },
+    ProposalFrozen: keepVotedFiles,
+    CouncilVoteRecorded: keepVotedFiles,
+    ProposalWithdrawn: releaseFiles({ wasRemoved: true }),
+    ProposalExpired: releaseFiles({}),
 
     ArrivalPhotosAdded: keepEvidence,
     BatchAgreed: keepScan,

@@ -49,28 +49,43 @@ export type GatheringEvent =
   | Event<'AnnouncementPosted', OfGathering & { readonly announcement: string; readonly text: string }>
   | Event<'AnnouncementTakenDown', OfGathering & { readonly announcement: string }>;
 
+/** The words of its place and its programme. */
+export const listWords = ({ where, programme }: Pick<Plan, 'where' | 'programme'>) => [
+  where,
+  ...programme.flatMap((item) => [item.title, item.where]),
+];
+
 const keepGatheringWords = trackWords<GatheringEvent>({
   name: 'gathering-words',
   evolve(state, { type, data, position }) {
     if (type === 'AnnouncementTakenDown') return reword(state, position, data.announcement, []);
     if (type === 'GatheringChanged') {
-      const programme = data.programme.map(({ title }) => title);
-      return reword(state, position, data.gathering, [data.title, data.description, ...programme]);
+      return reword(state, position, data.gathering, [data.title, data.description, ...listWords(data)]);
     }
     return state;
   },
 });
 
 export const keepProgramme = (programme: readonly ProgrammeItem[], keep: Keep): ProgrammeItem[] =>
-  programme.map((item) => ({ ...item, title: keep(item.title) }));
+  programme.map((item) => ({
+    ...item,
+    title: keep(item.title),
+    ...defined({ where: item.where && keep(item.where) }),
+  }));
 
-function withoutWithdrawn({ data, position }: Placed<OfGathering & Plan>, load: LoadState) {
-  const { gathering, title, description, programme } = data;
+function withoutWithdrawn(
+  { data, position }: Placed<OfGathering & Plan & { readonly movedFrom?: Setting }>,
+  load: LoadState,
+) {
+  const { gathering, title, description, where, programme, movedFrom } = data;
   const keep = keepGatheringWords(load, gatheringStream(gathering), gathering, position);
+  const keepEarlier = keepGatheringWords(load, gatheringStream(gathering), gathering, position - 1);
   return {
     title: keep(title),
     ...defined({ description: description && keep(description) }),
+    where: keep(where),
     programme: keepProgramme(programme, keep),
+    ...(movedFrom && { movedFrom: { ...movedFrom, where: keepEarlier(movedFrom.where) } }),
   };
 }
 

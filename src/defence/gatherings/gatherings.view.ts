@@ -1,7 +1,7 @@
 // The view of gatherings, with their programmes and current announcements.
 import { instantOf, WITHDRAWN, type Instant } from '#kernel';
 import { json, redactRows, temporal, view } from '#runtime';
-import { keepProgramme, type GatheringEvent, type Plan, type ProgrammeItem } from './gathering.events.ts';
+import { keepProgramme, listWords, type GatheringEvent, type Plan, type ProgrammeItem } from './gathering.events.ts';
 import { unsettlesHelpers } from './move.ts';
 
 export interface Announcement {
@@ -25,7 +25,7 @@ const tables = {
     cancelledBecause: 'text?',
   }),
   /** When and where a gathering was to start before it was last moved. */
-  movedFrom: temporal({ startsAt: 'instant', where: 'text' }),
+  movedFrom: temporal({ startsAt: 'instant' }),
 };
 
 const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, programme }: Plan) => ({
@@ -40,18 +40,19 @@ const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, prog
 
 export const gatheringsView = view<GatheringEvent>()({
   name: 'gatherings',
-  version: 2,
+  version: 3,
   tables,
   withoutWithdrawn: (past, present, { person }) => ({
     gathering: redactRows(past.gathering, (row) => {
       if (row.by === person) return row;
-      const { title, description, programme, announcements } = present.gathering.require(row.key);
-      const keep = (text: string) => (programme.some((item) => item.title === text) ? text : WITHDRAWN);
+      const { title, description, where, programme, announcements } = present.gathering.require(row.key);
+      const keep = (text: string) => (listWords({ where, programme }).includes(text) ? text : WITHDRAWN);
       const displayed = new Set(announcements.map(({ announcement }) => announcement));
       return {
         ...row,
         title,
         description,
+        where,
         programme: keepProgramme(row.programme, keep),
         announcements: row.announcements.filter(({ announcement }) => displayed.has(announcement)),
       };
@@ -68,8 +69,7 @@ export const gatheringsView = view<GatheringEvent>()({
     GatheringChanged({ data }, rows) {
       const { gathering, movedFrom: from } = data;
       rows.gathering.change(gathering, toPlanColumns(data));
-      if (from && unsettlesHelpers({ from, to: data }))
-        rows.movedFrom.put(gathering, { startsAt: from.startsAt, where: from.where });
+      if (from && unsettlesHelpers({ from, to: data })) rows.movedFrom.put(gathering, { startsAt: from.startsAt });
     },
     GatheringCancelled: ({ data }, rows) =>
       rows.gathering.change(data.gathering, { cancelledBecause: data.reason, announcements: [] }),

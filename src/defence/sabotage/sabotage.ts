@@ -206,9 +206,14 @@ export const isLongAgo = (occurredAt: Instant | undefined, reportedAt: Instant):
 
 const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').trim() ?? '';
 
-/** Whether a report's statement has all the words of a note. */
-export const isQuotedIn = (statement: string | null, note: string | null): boolean =>
-  squeeze(statement).includes(squeeze(note));
+const MIN_WORDS_IN_A_QUOTE = 3;
+
+/** Whether a report's statement has all the words of a note. A word or two can recur by chance, so they must be a line. */
+export function isQuotedIn(statement: string | null, note: string | null): boolean {
+  const quote = squeeze(note);
+  if (quote.split(' ').length >= MIN_WORDS_IN_A_QUOTE) return squeeze(statement).includes(quote);
+  return quote === '' || (statement ?? '').split('\n').some((line) => squeeze(line) === quote);
+}
 
 export const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
   hashes.filter((_, index) => states[index]?.status !== 'filed');

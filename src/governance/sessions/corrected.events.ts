@@ -19,6 +19,31 @@ const keepHeadings = trackWords<SessionEvent>({
   },
 });
 
+const keepListed = trackWords<SessionEvent>({
+  name: 'agenda-words',
+  evolve(state, { type, data, position }) {
+    if (type === 'AgendaRevised')
+      return reword(
+        state,
+        position,
+        data.session,
+        data.agenda.map((item) => ('words' in item ? item.words : undefined)),
+      );
+    return state;
+  },
+});
+
+/** The ids of the items that have a note or an agreement. These stay in the minutes if they are taken off the agenda. */
+const minutedItems: Fold<MinutesEvent, readonly string[]> = {
+  name: 'minuted-items',
+  initial: [],
+  evolve(state, { type, data }) {
+    if (type === 'ItemNoted' || type === 'AgreementRecorded')
+      return data.item ? [...new Set([...state, itemIdOf(data.item)])] : state;
+    return state;
+  },
+};
+
 const keepOutcomes = trackWords<MinutesEvent>({
   name: 'minutes-words',
   evolve(state, { type, data, position }) {
@@ -57,7 +82,9 @@ function withoutWithdrawn({ data, position }: Placed<Worded>, load: LoadState) {
   const outcome = (subject: string) => keepOutcomes(load, minutesStream(session), subject, position);
   function keepItem(listed: AgendaItem): AgendaItem {
     if (!('words' in listed)) return listed;
-    const words = heading(noteKey(session, listed))(listed.words);
+    const isMinuted = load(minutedItems, minutesStream(session)).includes(itemIdOf(listed));
+    const keep = isMinuted ? heading(noteKey(session, listed)) : keepListed(load, SESSIONS_STREAM, session, position);
+    const words = keep(listed.words);
     return words === listed.words ? listed : { ...listed, id: itemIdOf(listed), words };
   }
   return defined({

@@ -50,6 +50,7 @@ test.each<[string, Viewer, string[]]>([
   ['an applicant knows no party', actingFor(), []],
   ['a buyer knows her own, our facilities and the carriers', actingFor('acme'), ['Acme', 'Ferry', 'Kiln']],
   ['a carrier knows whom it can deliver to', actingFor('ferry'), ALL],
+  ['a suspended member knows whom a vote is about', { ...actingFor(), isInvolvedIn: () => true }, ALL],
   ['a member knows them all', MEMBER, ALL],
   ['an auditor from outside knows them all', { ...actingFor(), roles: ['auditor'] }, ALL],
   ['a read key knows them all', { ...PUBLIC, accessKey: 'read' }, ALL],

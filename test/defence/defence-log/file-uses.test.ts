@@ -14,6 +14,7 @@ const attaches = (actor: string, proposal = actor): Past => ({
 });
 const removes = (proposal: string): Past => ({ type: 'AttachmentRemoved', data: { proposal, attachment: 'id' } });
 const voteIsCalled = (proposal: string): Past => ({ type: 'ProposalFrozen', data: { proposal } });
+const happens = (type: string): Past => ({ type, data: { proposal: 'kai' } });
 const reports = (actor: string): Past => ({ type: 'SabotageReported', data: { evidence: [hash] }, actor });
 const isErased = (person: string): Past => ({ type: 'PersonErased', data: { person } });
 const inFormat = (format: number): Past => ({ type: 'FormatNoticed', data: { format } });
@@ -24,6 +25,11 @@ test.each([
   ['removed', 'it was taken off its only proposal', kaiRegrets],
   ['removed', 'a vote was called only after that', [...kaiRegrets, voteIsCalled('kai')]],
   ['open', 'a vote was called on a text that had it', [attaches('kai'), voteIsCalled('kai'), removes('kai')]],
+  ['open', 'the council voted on it at its table', [attaches('kai'), happens('CouncilVoteRecorded'), removes('kai')]],
+  ['removed', 'its proposal was withdrawn', [attaches('kai'), happens('ProposalWithdrawn')]],
+  ['open', 'that came after the vote was called', [attaches('kai'), voteIsCalled('kai'), happens('ProposalWithdrawn')]],
+  ['open', 'its idea has expired', [attaches('kai'), happens('ProposalExpired')]],
+  ['abandoned', 'its uploader is then erased', [attaches('kai'), happens('ProposalExpired'), isErased('kai')]],
   ['open', 'another proposal still has it', [attaches('lea'), ...kaiRegrets]],
   ['open', 'somebody attaches and removes what a report cites', [reports('kai'), attaches('lea'), removes('lea')]],
   ['open', 'its uploader attaches it again', [...kaiRegrets, attaches('kai', 'another')]],

@@ -6,7 +6,7 @@ import type { AgendaItem } from '../session.events.ts';
 import type { Minutes } from './document.ts';
 import type { Edition } from './minutes.events.ts';
 import type { Tables } from './minutes.rows.ts';
-import type { Change, MinutesText } from './text.ts';
+import { itemsInMinutes, type Change, type MinutesText } from './text.ts';
 
 type Text = Omit<MinutesText, 'changes'>;
 type Sessions = ReaderOf<Tables>;
@@ -23,11 +23,17 @@ export function findPresentWords(text: Text, { of, subject }: Pick<Change, 'of' 
   return item && 'words' in item ? item.words : undefined;
 }
 
-/** An agreement has a copy of its item, which may have been reworded since. */
+function wordsOfItem(now: Text, id: string): string {
+  const item = itemsInMinutes(now).find((one) => one.id === id);
+  return item && 'words' in item ? item.words : WITHDRAWN;
+}
+
+/** An agreement or an earlier agenda has a copy of an item, which may have been reworded or taken off since. */
 export function withPresentSubject<I extends AgendaItem>(now: Text, item: I): I {
+  if (!('words' in item)) return item;
   const id = itemIdOf(item);
-  const words = findPresentWords(now, { of: 'item', subject: id });
-  return words === undefined || ('words' in item && item.words === words) ? item : { ...item, id, words };
+  const words = wordsOfItem(now, id);
+  return item.words === words ? item : { ...item, id, words };
 }
 
 const wordsOfAgreement = (now: Text, subject: string): string =>
@@ -62,7 +68,7 @@ export function withoutEarlierWords(past: Sessions, present: Sessions, viewer: V
     ),
     item: redactRows(past.item, (row) =>
       redact(row, row.session, (now) => ({
-        words: findPresentWords(now, { of: 'item', subject: row.key.replace(/.*\//, '') }) ?? row.words,
+        words: row.words && wordsOfItem(now, row.key.replace(/.*\//, '')),
       })),
     ),
     note: redactRows(past.note, (row) =>

@@ -129,7 +129,7 @@ export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesIte
   note !== undefined || agreements.some(({ item, isStruck }) => item === id && !isStruck);
 
 /** The agenda, and the items taken off it under which anything was ever written. */
-export const itemsInMinutes = ({ items, agreements }: MinutesText): MinutesItem[] =>
+export const itemsInMinutes = ({ items, agreements }: Pick<MinutesText, 'items' | 'agreements'>): MinutesItem[] =>
   items.filter(({ id, isTakenOff, note }) => !isTakenOff || note || agreements.some(({ item }) => item === id));
 
 /**

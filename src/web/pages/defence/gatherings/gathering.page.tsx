@@ -17,7 +17,7 @@ import { More } from '#web/kit/more.tsx';
 interface Props {
   readonly visit: Visit;
   readonly gathering: GatheringDetails;
-  readonly movedFrom: Pick<GatheringDetails, 'startsAt' | 'where'> | undefined;
+  readonly movedFrom: Pick<GatheringDetails, 'startsAt'> | undefined;
   /** Whether the reader is an organiser and can still make changes. */
   readonly organises: boolean;
   readonly help: ComponentChildren;
@@ -163,7 +163,8 @@ export function GatheringPage(props: Props) {
       {movedFrom && isUpcomingOrRunning(gathering) && (
         <p class="quote">
           <b>{words.moving.done}.</b>{' '}
-          {words.moving.from({ when: visit.say.moment(movedFrom.startsAt), where: movedFrom.where })}
+          {movedFrom.startsAt !== gathering.startsAt &&
+            words.moving.from({ when: visit.say.moment(movedFrom.startsAt) })}
         </p>
       )}
       <AnnouncementBanners {...props} />

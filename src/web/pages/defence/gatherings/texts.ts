@@ -82,7 +82,7 @@ export const gatherings = {
     call: 'Its call for help moves too.',
     below: 'The fields below show the times as you entered them.',
     done: 'This gathering has moved',
-    from: message<{ when: string; where: string }>('It was planned for {when}, at {where}.'),
+    from: message<{ when: string }>('It was planned for {when}.'),
     helpers: message<{ count: number }>(
       '{count, plural, =1 {One pledge counts again only once its helper says} other {{count} pledges count again only once their helpers say}} that they are still coming. Please ring those who have no email address here.',
     ),

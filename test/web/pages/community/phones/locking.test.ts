@@ -249,6 +249,17 @@ describe('a member’s own files', () => {
     expect((await phone.open(`${page}/attachments/${rows[0]?.key}`)).html).toBe('The offer');
     expect((await phone.open(`${page}/trustee-keys`)).text).toContain('is not saved on a shared phone');
   });
+
+  test('nor does it save a file that she has removed', async () => {
+    const draft = { title: 'A gate', prose: 'See the offer.', measure: { kind: 'resolution' } };
+    const path = `/proposals/${await town.makes(town.kim, 'POST /proposals', draft)}/attachments`;
+    const { hash } = (await town.kim.brings('A payslip', 'text/plain')).body;
+    await town.does(town.kim, `POST ${path}`, { hash, name: 'offer.txt' });
+    const { rows } = await town.reads<{ rows: { key: string }[] }>(town.kim, path);
+    await town.does(town.kim, `DELETE ${path}/${rows[0]?.key}`);
+    expect(await town.reads(town.kim, `${path}/${rows[0]?.key}`)).toEqual({ text: 'A payslip' });
+    expect((await phone.open(`${path}/${rows[0]?.key}`)).status).toBe(410);
+  });
 });
 
 test('a locked phone shows the names in place of a members’ page, and returns there', async () => {
