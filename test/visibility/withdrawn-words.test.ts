@@ -7,6 +7,7 @@ import type { Somebody } from '../support/person.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';
 import { bearer } from '../support/sse.ts';
 import { openTownWithCast, type TownWithCast } from '../support/town-with-cast.ts';
+import { fieldsOn } from '../web/form-fields.ts';
 
 let town: TownWithCast;
 const browsers = new Map<Somebody, Browser>();
@@ -152,8 +153,12 @@ test('minutes that are corrected before their approval say that they were, but n
   const copies = [`${path}/minutes`, path, `${path}/agenda`, `${path}/calendar`, '/calendar', '/sessions', file];
 
   const before = await expectGone('Yolanda', zara, [...copies, '/agreements', `/agreements/${corrected}`], async () => {
-    await town.does(zara, `PUT ${path}/agenda`, { items: [{ id: agenda[0]?.id, words: 'A debt' }] });
+    await town.does(zara, `PUT ${path}/agenda`, { items: [{ id: agenda[0]?.id, words: 'Yolanda’s loan' }] });
     await town.does(zara, `POST ${path}/close`);
+    const wording = `${path}/items/${agenda[0]?.id}/wording`;
+    await town.refuses('MayNotConvene', mira, `PUT ${wording}`, { words: 'A debt' });
+    expect(await pageOf(zara, path)).toContain(wording);
+    await browsers.get(zara)!.send(wording, { ...fieldsOn(await pageOf(zara, wording), wording), words: 'A debt' });
     await town.does(zara, `PUT ${path}/title`, { title: 'About a debt' });
     for (const note of ['Yolanda owes 100.', 'A member owes 100.'])
       await town.does(zara, `POST ${path}/notes`, { item: 1, note });

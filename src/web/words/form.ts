@@ -77,7 +77,7 @@ export const form = {
     needsScript: 'Attaching a file needs JavaScript.',
     remove: 'Remove the file',
     sentAtOnce:
-      'The file is sent as soon as you choose it. Every member can download it, and photos come without their GPS position.',
-    original: 'Every member can download the file. Photos come without their GPS position.',
+      'The file is sent as soon as you choose it. Every member can download it, and photos and films come without their GPS position.',
+    original: 'Every member can download the file. Photos and films come without their GPS position.',
   },
 };

@@ -116,7 +116,10 @@ async function weekly(town: WatchedTown): Promise<void> {
   await does(zara, `PUT ${path}/title`, { title: 'Summer' });
   await does(zara, `POST ${path}/close`);
   await town.passes({});
-  const { followedBy } = await reads(anybody, path);
+  const { followedBy, agenda } = await reads(anybody, path);
+  const wording = (item?: string) => `PUT ${path}/items/${item}/wording`;
+  await refuses('NoSuchItem', zara, wording(randomUUID()), { words: 'Stew' });
+  await does(zara, wording((agenda as { id: string }[])[0]?.id), { words: 'Stew' });
   await does(zara, `DELETE /sessions/${String(followedBy)}/series`);
   await refuses('DoesNotRepeat', zara, `DELETE /sessions/${String(followedBy)}/series`);
   await does(zara, `POST /sessions/${String(followedBy)}/cancellation`, { reason: 'It rains.' });

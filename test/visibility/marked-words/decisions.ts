@@ -220,6 +220,8 @@ async function meetings(town: MarkedTown, proposal: string) {
   await marks.keptPrivate(() => minutes(1));
   const agreement = await minutes(2);
   await does(zara, `POST ${path}/close`);
+  const { agenda } = await town.reads<{ agenda: { id: string }[] }>(zara, path);
+  await writes(zara, `PUT ${path}/items/${agenda.at(-1)?.id}/wording`);
   await writes(iva, `POST ${path}/objections`);
   return { past, meeting, agreement };
 }

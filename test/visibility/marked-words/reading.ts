@@ -40,6 +40,7 @@ function listParameters({ service }: TestTown): Record<string, unknown>[] {
     return [
       values,
       { proposal, revision: 1 },
+      { session, itemId: (data as { agenda?: { id: string }[] }).agenda?.at(-1)?.id },
       { incident, note: incident && position },
       { case: dispute, key: dispute && position, hash: [evidence].flat()[0] },
       JSON.stringify(data).includes(PREFIX) ? { position } : {},

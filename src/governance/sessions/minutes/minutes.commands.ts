@@ -2,7 +2,7 @@
 import { ArrayMinSize, IsBoolean, IsInt, IsUUID, Max, Min, ValidateIf } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsDay, IsText, ListOf, Nested, Optional, PublicText } from '#validation';
-import { OnAttendee, OnSession } from '../session.commands.ts';
+import { MAX_ITEM_LENGTH, OnAttendee, OnSession } from '../session.commands.ts';
 import { MAX_AGREEMENTS } from './minutes.ts';
 
 export const MAX_AGREEMENT_LENGTH = 2_000;
@@ -151,6 +151,16 @@ export class CorrectSessionTitle extends OnSession {
   @IsText(200)
   @PublicText('decision')
   readonly title!: string;
+}
+
+export class CorrectSessionItem extends OnSession {
+  @IsUUID()
+  readonly itemId!: string;
+
+  @Doc('The item’s subject.')
+  @IsText(MAX_ITEM_LENGTH)
+  @PublicText('decision')
+  readonly words!: string;
 }
 
 export class CorrectAttendance extends OnAttendee {

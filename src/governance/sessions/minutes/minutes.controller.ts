@@ -37,6 +37,7 @@ import {
   BeginMinutesAfterwards,
   CorrectAgreement,
   CorrectAttendance,
+  CorrectSessionItem,
   CorrectSessionTitle,
   EnterPastSession,
   NameSecretary,
@@ -150,6 +151,17 @@ export class MinutesController {
   )
   @Rejects('NoSuchSession', 'MayNotConvene', 'MinutesAreApproved')
   correctTitle(@Command(CorrectSessionTitle) command: CorrectSessionTitle, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/items/:itemId/wording')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct the words of an agenda item',
+    'For the session’s chairs and its secretary, until the minutes are approved. The item cannot be a proposal.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'MinutesAreApproved', 'NoSuchItem')
+  correctItem(@Command(CorrectSessionItem) command: CorrectSessionItem, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -8,6 +8,7 @@ import {
   BeginMinutesAfterwards,
   CorrectAgreement,
   CorrectAttendance,
+  CorrectSessionItem,
   CorrectSessionTitle,
   EnterPastSession,
   NameSecretary,
@@ -83,6 +84,9 @@ export class CorrectSessionTitleHandler extends DeciderHandler(
   CorrectSessionTitle,
   secretaryStreams,
 ) {}
+
+@CommandHandler(CorrectSessionItem)
+export class CorrectSessionItemHandler extends DeciderHandler(secretaryDecider, CorrectSessionItem, secretaryStreams) {}
 
 @CommandHandler(BeginMinutesAfterwards)
 export class BeginMinutesAfterwardsHandler extends DeciderHandler(

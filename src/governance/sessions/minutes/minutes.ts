@@ -55,7 +55,10 @@ export interface MinutesContext extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly session?:
-    | Pick<SessionRow, 'state' | 'kind' | 'title' | 'beginsAt' | 'series' | 'followedBy' | 'secretary' | 'council'>
+    | Pick<
+        SessionRow,
+        'state' | 'kind' | 'title' | 'agenda' | 'beginsAt' | 'series' | 'followedBy' | 'secretary' | 'council'
+      >
     | undefined;
   /** The agenda, and what was taken off it. */
   readonly items?: readonly MinutesItem[] | undefined;

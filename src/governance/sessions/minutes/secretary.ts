@@ -1,13 +1,30 @@
 // Rules for naming who takes the minutes, for beginning them when nobody opened the session, and for correcting its
-// title. These are in the stream of sessions, because they also concern the next one of a series.
+// title and items. These are in the stream of sessions, because they also concern the next one of a series.
 import { isInForce } from '#community';
 import { accept, decider, defined, refuse, type Decision } from '#kernel';
+import { itemIdOf } from '../agenda.ts';
 import { sessionRejections } from '../rejections.ts';
 import type { SessionEvent } from '../session.events.ts';
 import { mayChair } from '../session.ts';
-import type { BeginMinutesAfterwards, CorrectSessionTitle, NameSecretary } from './minutes.commands.ts';
+import type {
+  BeginMinutesAfterwards,
+  CorrectSessionItem,
+  CorrectSessionTitle,
+  NameSecretary,
+} from './minutes.commands.ts';
 import { lastPosition, mayWrite, type MinutesContext } from './minutes.ts';
 import { minutesRejections } from './rejections.ts';
+
+/** Runs `decide` if the actor may correct the session's headings now; otherwise refuses. */
+function withCorrectable(
+  context: MinutesContext,
+  decide: (session: NonNullable<MinutesContext['session']>) => Decision<SessionEvent>,
+): Decision<SessionEvent> {
+  const { session, minutes } = context;
+  if (!session || session.state === 'called-off') return refuse(sessionRejections.NoSuchSession());
+  if (!mayWrite(session, context)) return refuse(sessionRejections.MayNotConvene());
+  return minutes?.state === 'approved' ? refuse(minutesRejections.MinutesAreApproved()) : decide(session);
+}
 
 export const secretaryDecider = decider<SessionEvent, number>()({
   ...lastPosition,
@@ -30,12 +47,23 @@ export const secretaryDecider = decider<SessionEvent, number>()({
 
     CorrectSessionTitle(command: CorrectSessionTitle, _, context: MinutesContext): Decision<SessionEvent> {
       const { session: id, title } = command;
-      const { session, minutes, actor } = context;
-      if (!session || session.state === 'called-off') return refuse(sessionRejections.NoSuchSession());
-      if (!mayWrite(session, context)) return refuse(sessionRejections.MayNotConvene());
-      if (minutes?.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
-      if (title === session.title) return accept();
-      return accept({ type: 'SessionTitleCorrected', data: { session: id, by: actor, title } });
+      return withCorrectable(context, (session) =>
+        title === session.title
+          ? accept()
+          : accept({ type: 'SessionTitleCorrected', data: { session: id, by: context.actor, title } }),
+      );
+    },
+
+    /** Unlike a revision of the agenda, this is possible after the session, and adds and removes nothing. */
+    CorrectSessionItem(command: CorrectSessionItem, _, context: MinutesContext): Decision<SessionEvent> {
+      const { session, itemId, words } = command;
+      return withCorrectable(context, ({ agenda: before }) => {
+        const item = before.find((one) => itemIdOf(one) === itemId);
+        if (!item || !('words' in item)) return refuse(sessionRejections.NoSuchItem());
+        if (item.words === words) return accept();
+        const agenda = before.map((one) => (one === item ? { words, id: itemId } : one));
+        return accept({ type: 'AgendaRevised', data: { session, by: context.actor, agenda } });
+      });
     },
 
     BeginMinutesAfterwards(

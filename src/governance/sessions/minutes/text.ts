@@ -178,7 +178,7 @@ function reviseAgenda(text: MinutesText, event: Written, agenda: readonly Agenda
     const before = wordingOf(item);
     const later = wordingOf(now.get(item.id));
     const isChanged = later ? later.text !== before?.text : !item.isTakenOff;
-    if (isChanged && hasOutcome(text, item))
+    if (isChanged && (hasOutcome(text, item) || text.closed))
       revised = withChange(revised, event, { of: 'item', subject: item.id, ...defined({ before, after: later }) });
   }
   return revised;

@@ -122,7 +122,10 @@ export function KeyList({ visit, keys }: Omit<Props, 'origin'>) {
     <List>
       {keys.map((key) => (
         <ListItem title={key.name} detail={describeKey(visit, key)}>
-          {visit.actsAs('steward') && (
+          {visit.actsAs('steward') && key.endsAt && (
+            <a href={`/access-keys/${key.accessKey}/takeover`}>{words.takeover.review}</a>
+          )}
+          {visit.actsAs('steward') && !key.endsAt && (
             <a href={`/access-keys/${key.accessKey}/revocation`} aria-label={words.revokeOne({ name: key.name })}>
               {words.revoke}
             </a>

@@ -71,7 +71,7 @@ export const accessKeys = {
   lastsWhileMember:
     'It works until a steward revokes it. If you leave the community, it ends 30 days later, unless a steward takes it over.',
   takeover: {
-    task: message<{ name: string }>('“{name}” will stop working, because it is a former member’s screen link or key'),
+    task: message<{ name: string }>('A former member’s key “{name}” will stop working'),
     review: 'Keep or revoke it',
     ends: message<{ when: string }>('It ends on {when}, unless a steward takes it over.'),
     by: message<{ name: string }>('Taken over by {name}.'),

@@ -34,7 +34,7 @@ export const founding = {
     town: {
       name: 'A town',
       about:
-        'Members have three days to read a proposal and seven to vote, online or on paper. Counting the papers takes up to two more days. Emergency meetings are allowed. Anybody can read proposals and minutes.',
+        'Members have three days to read a proposal and seven to vote, online or on paper. Counting the papers takes up to two more days. Emergency meetings are allowed. Only members can read proposals and minutes.',
     },
   },
   adjust: 'Adjust these settings',

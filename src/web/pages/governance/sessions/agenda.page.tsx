@@ -164,6 +164,8 @@ function ItemActions({ visit, seen, item }: ItemProps) {
   const { row, possible } = seen;
   const { proposal, words, isAwaited, by } = item;
   const at = `/sessions/${row.key}`;
+  // Until the meeting is over, its agenda can be revised as a whole.
+  const isCorrectable = (possible.note && row.state === 'closed') || possible.beginAfterwards;
   const isOwnItem = words !== undefined && by !== undefined && by === visit.viewer.person;
   return (
     <>
@@ -177,6 +179,14 @@ function ItemActions({ visit, seen, item }: ItemProps) {
       )}
       {possible.note && <OutcomeLinks visit={visit} seen={seen} item={item} />}
       {possible.note && <NoteForm visit={visit} seen={seen} item={item} />}
+      {isCorrectable && words !== undefined && !item.isTakenOff && (
+        <p class="no-print">
+          <a href={`${at}/items/${item.id}/wording`}>
+            {visit.words.minutes.reword.title}
+            <span class="unseen">: {words}</span>
+          </a>
+        </p>
+      )}
       {isOwnItem && row.state === 'convened' && (
         <ActionButton action={`${at}/items/withdrawal`} values={{ words }} variant="link" class="no-print">
           {sessions.item.withdraw}

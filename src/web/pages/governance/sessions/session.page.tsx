@@ -151,12 +151,12 @@ function HeaderButtons({ visit, seen }: Props) {
 
 function MoreMenu({ visit, seen }: Props) {
   const { sessions, minutes } = visit.words;
-  const { revise, note, nameSecretary } = offeredActions(visit, seen);
+  const { revise, note, beginAfterwards, nameSecretary } = offeredActions(visit, seen);
   const at = `/sessions/${seen.row.key}`;
   return (
     <More visit={visit}>
       {revise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
-      {(revise || note) && <a href={`${at}/title`}>{minutes.retitle.title}</a>}
+      {(revise || note || beginAfterwards) && <a href={`${at}/title`}>{minutes.retitle.title}</a>}
       {nameSecretary && <a href={`${at}/secretary`}>{minutes.secretary.act}</a>}
       {revise && seen.row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
       <PrintButton text={sessions.print} />
@@ -202,6 +202,9 @@ function SessionHeader({ visit, seen }: Props) {
         <RoomStatus {...seen.room} />
       </div>
       {row.secretary !== null && readsCommunity(visit.viewer) && <p>{describeSecretary(visit, row, row.secretary)}</p>}
+      {visit.viewer.decisionsArePublic && readsCommunity(visit.viewer) && (
+        <p class="soft no-print">{sessions.readers[publicIfSessionIs(visit, row.key) ? 'anybody' : 'members']}</p>
+      )}
       <Apologies visit={visit} seen={seen} />
       <div data-live={liveMarkOf(visit, seen)}>
         <Proxies {...seen.room} />

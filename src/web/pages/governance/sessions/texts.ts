@@ -45,6 +45,10 @@ export const sessions = {
   unseenMeeting: 'A meeting that is not public',
   changed: 'Its text has changed since the meeting was called, so this meeting cannot decide it.',
   print: 'Print',
+  readers: {
+    anybody: 'Anybody can read this meeting’s agenda and minutes.',
+    members: 'Only members can read this meeting. It, or its series, was called while decisions were private.',
+  },
   source: message<{ address: string; entry: string }>('{address}, as of entry {entry} in the record'),
   key: message<{ key: string }>('Key: {key}'),
 

@@ -12,7 +12,7 @@ export const caseFiles = {
     mayInclude:
       'You have a part in this dispute, so you can include the names and statements that you see on its page. Without them, a mediator cannot read what each side said.',
     ofMeeting:
-      'The file has the minutes, every change to them, the objections and the approval. Without names, it calls people “person A”, and leaves out what objectors wrote.',
+      'The file has the minutes, every change to them, the objections and the approval. Without names, it calls people “person A”, and leaves out what objectors wrote. A name that somebody typed into the minutes stays.',
     evidence: message<{ size: string }>(
       'That copy also holds the evidence that you can open. Photos go without their GPS position, and documents unchanged. It stays under {size}, and says what it leaves out.',
     ),

@@ -54,11 +54,13 @@ function MentionsSection({ visit, person }: Props) {
   return (
     <Section title={words.title}>
       <p>{words.how}</p>
-      <p>
-        <ButtonLink variant="secondary" href={`/search?${new URLSearchParams({ q: name })}`}>
-          {words.search({ name })}
-        </ButtonLink>
-      </p>
+      <div class="acts">
+        {[...new Set([name, ...name.split(/\s+/, 1)])].map((q) => (
+          <ButtonLink variant="secondary" href={`/search?${new URLSearchParams({ q })}`}>
+            {words.search({ name: q })}
+          </ButtonLink>
+        ))}
+      </div>
       <p class="soft">{words.notSearched}</p>
     </Section>
   );

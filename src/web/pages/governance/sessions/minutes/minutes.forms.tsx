@@ -6,10 +6,13 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   BeginMinutesAfterwards,
+  CorrectSessionItem,
   CorrectSessionTitle,
   NameSecretary,
   ObjectToMinutes,
 } from '#governance/sessions/minutes/minutes.commands.ts';
+import { notFound } from '#http';
+import { itemIdOf } from '#governance/sessions/agenda.ts';
 import { whichMeetingsKind } from '../schedule.forms.tsx';
 import { loadSession } from '../subject.ts';
 
@@ -60,4 +63,20 @@ const titleForm = commandForm(CorrectSessionTitle, {
   sample: () => ({ title: '…' }),
 });
 
-export const minutesForms = [objectionForm, secretaryForm, afterwardsForm, titleForm];
+async function loadItemWords(visit: Visit) {
+  const subject = await loadSession(visit);
+  const { itemId = '' } = visit.params;
+  const item = subject.row.agenda.find((one) => itemIdOf(one) === itemId);
+  return { ...subject, words: item && 'words' in item ? item.words : notFound('item', itemId) };
+}
+
+const itemForm = commandForm(CorrectSessionItem, {
+  path: 'sessions/:session/items/:itemId/wording',
+  subject: loadItemWords,
+  text: (words) => words.minutes.reword,
+  saved: ({ words }) => ({ words }),
+  skipsUnchanged: true,
+  sample: () => ({ words: '…' }),
+});
+
+export const minutesForms = [objectionForm, secretaryForm, afterwardsForm, titleForm, itemForm];

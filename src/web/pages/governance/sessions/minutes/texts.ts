@@ -84,7 +84,13 @@ export const minutes = {
   retitle: {
     title: 'Correct the title',
     fields: { title: { label: 'What is the meeting called?' } },
-    consequence: 'If the meeting has begun, the minutes keep the earlier title, and say who changed it and when.',
+    consequence: 'Minutes say who changed it and when. Readers no longer see the earlier title.',
+    submit: 'Save the correction',
+  },
+  reword: {
+    title: 'Correct the heading',
+    fields: { words: { label: 'What was this item about?' } },
+    consequence: 'Minutes say who changed it and when. Readers no longer see the earlier heading.',
     submit: 'Save the correction',
   },
   attendance: {
