@@ -194,7 +194,7 @@ describe('while decisions are public', () => {
     visitor: marks(PUBLIC, DECISIONS),
     outsider: marks(PUBLIC, DECISIONS, 'depot'),
     resigned: marks(PUBLIC, DECISIONS),
-    suspended: marks(PUBLIC, DECISIONS, 'person'),
+    suspended: marks(PUBLIC, DECISIONS, 'party', 'person'),
     member: marks(PUBLIC, DECISIONS, INTERNAL),
     chronicler: marks(PUBLIC, DECISIONS, INTERNAL, 'unpublished'),
   });
@@ -365,7 +365,7 @@ describe('while decisions are kept to members', () => {
     outsider: marks(PUBLIC, 'ally depot'),
     resigned: marks(PUBLIC),
     expelled: marks(PUBLIC, 'decided'),
-    suspended: marks(PUBLIC, DECISIONS, 'person'),
+    suspended: marks(PUBLIC, DECISIONS, 'party', 'person'),
     member: marks(PUBLIC, DECISIONS, INTERNAL),
   });
 

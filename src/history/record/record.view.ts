@@ -35,7 +35,7 @@ function audienceIds(audience: Audience): string[] {
 export const recordView = view<Event>()({
   name: 'record',
   // Raise this version also when an existing event type gets another `visibility` or `isBookkeeping`.
-  version: 6,
+  version: 7,
   tables: {
     entry: facts({ reach: oneOf<Reach>(), tag: 'text' }, [['reach', 'tag']]),
     /** Ballots have their own table, so that a large vote does not bury everything else. Only members see them. */

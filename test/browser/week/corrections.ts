@@ -60,8 +60,8 @@ async function correctStatement({ zara, oren }: Group): Promise<void> {
 
   await oren.goto(zara.url());
   await sees(oren, 'A third of it is concrete.');
-  expect(await oren.getByText('Half of it is concrete.').count()).toBe(0);
-  await readsHistory(zara, 'Zara', 'Zara', 'Half of it is concrete.');
+  // He judges the dispute.
+  await readsHistory(oren, 'Zara', 'Zara', 'Half of it is concrete.');
   expect(await oren.getByRole('link', { name: CORRECT }).count()).toBe(0);
 }
 

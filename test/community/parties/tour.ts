@@ -11,12 +11,12 @@ export const parties: CastTour = {
     PartyAllied: DECISION_READERS,
     PartyExpelled: DECISION_READERS,
     PartyRenamed: MEMBERS_AND_PARTY,
-    PartyRetired: MEMBERS_AND_PARTY,
+    PartyRetired: MEMBERS,
     PartyNameProposed: MEMBERS,
     PartyNameKept: MEMBERS,
     PartyJoinProposed: MEMBERS,
     PartyKeptApart: MEMBERS,
-    PartyJoined: MEMBERS_AND_PARTY,
+    PartyJoined: MEMBERS,
     TakingsCarriedOver: MEMBERS,
     AffiliateDeclared: MEMBERS_AND_PARTY,
     AffiliateStruckOff: MEMBERS_AND_PARTY,
@@ -48,6 +48,10 @@ export const parties: CastTour = {
 
     await does(zara, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
     await refuses('NameUnchanged', zara, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
+    // Aurelia's representative is watched.
+    for (const name of ['Aurelia Ltd', 'aurelia']) await does(zara, `PUT /parties/${town.aurelia}/name`, { name });
+    await does(zara, `POST /parties/${town.aurelia}/affiliates`, { affiliate });
+    await does(zara, `DELETE /parties/${town.aurelia}/affiliates/${affiliate}`);
     const mistaken = await town.party('external', 'Chipwroks');
     await does(zara, `POST /parties/${mistaken}/retirement`);
     await refuses('PartyRetired', zara, `POST /parties/${mistaken}/retirement`);

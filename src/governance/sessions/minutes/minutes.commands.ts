@@ -154,6 +154,7 @@ export class CorrectSessionTitle extends OnSession {
 }
 
 export class CorrectSessionItem extends OnSession {
+  @Doc('Id of the item.')
   @IsUUID()
   readonly itemId!: string;
 

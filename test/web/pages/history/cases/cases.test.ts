@@ -125,8 +125,10 @@ test('a corrected complaint keeps its place, and both sides and the case file se
   expect((await rana.open('/?waits=all')).text).not.toContain(told);
 
   const history = /It was 80 kg\. (Correct this )?Corrected by Rana .* It was <b>90<\/b> kg\..* Our scale is old/;
-  for (const reader of [rana, kim]) expect((await reader.open(path)).text).toMatch(history);
-  expect((await kim.open(`${path}?asOf=${before}`)).text).not.toMatch(/80 kg|Correct/);
+  expect((await rana.open(path)).text).toMatch(history);
+  expect((await rana.open(`${path}?asOf=${before}`)).text).not.toMatch(/80 kg|Correct/);
+  expect((await kim.open(path)).text).toMatch(/^(?!.*<b>90).*It was 80 kg\. Corrected by Rana/);
+  expect((await kim.open(`${path}?asOf=${before}`)).text).toMatch(/^(?!.*<b>90).*It was 80 kg\./);
   const { text, html } = await kim.open(`${path.replace('/cases', '/case-files/case')}?with=names`);
   expect(text).toMatch(/Rana, speaking for Meridian, .* They corrected their text on .* It was 80 kg\./);
   const { disclosed } = verifyCaseFile(Buffer.from(html), await keyShownTo(kim), catalogue).summary;
@@ -222,7 +224,7 @@ test('a case file leaves out the name and words of somebody who was erased, even
   const { text, html } = await kim.open(file);
   expect(text).toMatch(/The complainant, .* What they wrote is not in this copy/);
   expect(html).not.toMatch(/Edda|cracked/);
-  expect((await kim.open(`/cases/${id}`)).text).toMatch(/has been erased\. Corrected by .* has been erased\./);
+  expect((await kim.open(`/cases/${id}`)).text).toMatch(/has been erased\. Corrected by a member/);
 });
 
 test('the other side, the judges and the complainant each get their letters', async () => {
