@@ -15,7 +15,7 @@ import { recordTimes } from '../test/runner/times.ts';
 import { isBuildStale } from './build-state.ts';
 
 /** About how long each run takes on two cores. */
-const MINUTES = { quick: 3, thorough: 45 };
+const MINUTES = { quick: 5, thorough: 75 };
 
 const given = process.argv.slice(2);
 const shard = takeShard(given);

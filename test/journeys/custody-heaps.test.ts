@@ -99,7 +99,7 @@ describe('splitting, merging and moving', () => {
     expect(await page(search, town.mara)).toContain(`/lots/${heap}`);
     expect(await page(search, town.rana)).toContain('Nothing matches');
     const told = await page(`/lots/${load}`);
-    expect(told).toContain('This belongs to <b>Loom');
+    expect(told).toContain('This belongs to <b>one of our facilities');
     expect(told).not.toMatch(new RegExp(`${heap}|${bay}|glass|merged|East yard`));
   });
 

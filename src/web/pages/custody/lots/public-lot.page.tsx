@@ -21,7 +21,7 @@ export function PublicLotPage({ visit, lot, told, actions, refusal }: PublicLotP
   const { community } = visit;
   const { materials } = visit.words;
   const name = community?.name ?? '';
-  const holder = visit.nameOf(told.custodian);
+  const holder = visit.nameOf(told.custodian) && visit.capitalisedName(told.custodian);
   const form = actions && <RequestLotSection visit={visit} lot={lot} actions={actions} />;
   if (refusal)
     return (

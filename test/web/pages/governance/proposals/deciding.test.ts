@@ -317,7 +317,9 @@ describe('a comment', () => {
     expect((await browsers.iva.open(`${comment}/edit`)).status).toBe(403);
     await browsers.mara.send(`${comment}/edit`, { text: 'Cocoa is best.' });
     expect((await visitor.open(comment)).text).toMatch(/^(?!.*Coffee).*Cocoa is best/);
-    expect((await browsers.mara.open(comment)).text).toMatch(/Cocoa is best\..* Earlier versions .* Coffee is better\./);
+    expect((await browsers.mara.open(comment)).text).toMatch(
+      /Cocoa is best\..* Earlier versions .* Coffee is better\./,
+    );
     await browsers.mara.send(`${comment}/withdrawal`);
     expect((await visitor.open(comment)).text).not.toMatch(/Cocoa|Coffee/);
   });
