@@ -52,16 +52,18 @@ function listLeaks(found: ReadonlyMap<Mark, ReadonlySet<string>>, published: rea
 }
 
 describe('in a town that has chosen nothing', () => {
-  test('an auditor finds every word, except the reasons that a judge keeps in his own data', async () => {
+  test('a steward or an auditor finds every word, except the reasons that a judge keeps in his own data', async () => {
     const find = createFinder(town.marks.all);
     const missing = new Set(town.marks.all);
     const judged = town.marks.latest('JudgeSuspension.reasons');
     expect(find(JSON.stringify(await town.reads(town.arno, '/my-page/data')))).toContain(judged);
     missing.delete(judged);
-    for await (const { text } of readEverything(town, town.anke)) {
-      for (const mark of find(text)) missing.delete(mark);
-      if (missing.size === 0) break;
-    }
+    // Only an auditor still reads the words that were corrected.
+    for (const reader of [town.zara, town.anke])
+      for await (const { text } of readEverything(town, reader)) {
+        for (const mark of find(text)) missing.delete(mark);
+        if (missing.size === 0) break;
+      }
     expect([...missing].map(({ field }) => field)).toEqual([]);
   });
 
