@@ -39,7 +39,7 @@ function LineOfMinutes({ visit, session, line, isReadOnly }: Props & { readonly 
         <UserText as="span">{text}</UserText>
       )}
       {detail && <small> {detail}</small>}
-      {earlier && <UserText class="no-print">{earlier}</UserText>}
+      {earlier && [' ', <UserText class="no-print">{earlier}</UserText>]}
       {objection && objection.by === visit.viewer.person && !visit.isPast && !isReadOnly && (
         <ActionButton
           action={`/sessions/${session}/objections/${objection.objection}/withdrawal`}
