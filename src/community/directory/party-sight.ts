@@ -3,6 +3,7 @@ import { readsCommunity, type Viewer } from '#kernel';
 import {
   readVisiblePage,
   mapPage,
+  mapRows,
   toPageOptions,
   type Page,
   type ReadAt,
@@ -61,10 +62,8 @@ export function withPartiesSeenBy(
     const name = seesParty(row.key) ? today.party.require(row.key).name : standIn(row.kind);
     return { ...row, name, formerNames: [] };
   }
-  const keepSeen = (rows: Iterable<PartyRow>) =>
-    Iterator.from(rows)
-      .filter(({ key }) => seesParty(key))
-      .map(show);
+  const seen = mapRows(party, (row) => (seesParty(row.key) ? show(row) : undefined));
+  const { get, getAt, require } = mapRows(party, show);
   function readPage(asked: RequestedPage, read: (paging: ReturnType<typeof toPageOptions>) => Page<PartyRow>) {
     const audienceOf = ({ key }: PartyRow) => (seesParty(key) ? (['public'] as const) : []);
     const page = readVisiblePage(viewer, audienceOf, (later) => read(toPageOptions(asked, later)));
@@ -74,23 +73,14 @@ export function withPartiesSeenBy(
     ...tables,
     seesParty,
     party: {
-      get(key) {
-        const row = party.get(key);
-        return row && show(row);
-      },
-      getAt(key, position) {
-        const row = party.getAt(key, position);
-        return row && show(row);
-      },
-      require: (key) => show(party.require(key)),
+      ...seen,
+      get,
+      getAt,
+      require,
       list: (asked = {}) => readPage(asked, (paging) => party.list({ ...asked, ...paging })),
       // The index has former names too, so a search must check its words against the rows that it gets.
       find: (asked) => readPage(asked, (paging) => party.find({ ...asked, ...paging })),
-      count: (where) => keepSeen(party.scan(where)).toArray().length,
-      scan: (...asked) => keepSeen(party.scan(...asked)),
-      first: (...asked) => keepSeen(party.first(...asked)).toArray(),
-      laterThan: (...asked) => keepSeen(party.laterThan(...asked)).toArray(),
-      changedAfter: (position) => keepSeen(party.changedAfter(position)),
+      count: (where) => [...seen.scan(where)].length,
     },
   };
 }
