@@ -59,7 +59,9 @@ function toCommands(revocation: Revocation, { standing, executor, secrets }: Rep
     case 'RepeatSuspension': {
       const isReadable = openIfReadable(String(fields['reasons']), secrets) !== undefined;
       return [
-        isReadable ? revocation : { ...revocation, fields: { ...fields, reasons: secrets.seal(SYSTEM_ACTOR, '…') } },
+        isReadable
+          ? revocation
+          : { ...revocation, fields: { ...fields, reasons: secrets.seal(SYSTEM_ACTOR, WITHDRAWN) } },
       ];
     }
     default:

@@ -276,7 +276,8 @@ export class PartyController {
     'List parties: outsiders, carriers and facilities',
     'Members see them all. Anybody sees those that a protocol or a barrier names and, if the charter publishes ' +
       'names, every outside party that is not retired. A buyer also sees their own, the facilities and the ' +
-      'carriers, which see all that are not retired. Only members and the party itself see its representatives and former names.',
+      'carriers. Facilities and carriers see every party that is not retired. Only members and the party itself ' +
+      'see its representatives and former names.',
   )
   @Answers('Party', PARTY, 'page')
   async list(@Reading() at: Reading, @Listing(PartyFilter) filter: PartyFilter, @Viewing() viewer: Viewer) {

@@ -24,7 +24,7 @@ const tables = {
     announcements: json<readonly Announcement[]>(),
     cancelledBecause: 'text?',
   }),
-  /** When and where a gathering was to start before it was last moved. */
+  /** When a gathering was to start before it was last moved. */
   movedFrom: temporal({ startsAt: 'instant' }),
 };
 

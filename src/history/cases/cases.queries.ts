@@ -52,13 +52,13 @@ export const listLeftOutOfDraw = (tables: CaseTables, subject: string): string[]
   ]);
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
-export const listCaseStatements = (tables: CaseTables, { key, judges }: CaseRow, reader: WordsReader): StatementRow[] =>
-  [...tables.statement.scan({ case: key })]
+export const listCaseStatements = (tables: CaseTables, of: CaseRow, reader: WordsReader): StatementRow[] =>
+  [...tables.statement.scan({ case: of.key })]
     .toSorted((a, b) => Number(a.key) - Number(b.key))
     .map((row) => ({
       ...row,
       statement: reader.open(row.statement) ?? null,
-      wordings: listPersonalWordings(tables.wording, row.key, reader, judges ?? []),
+      wordings: listPersonalWordings(tables.wording, row.key, reader, judgesOf(of)),
     }));
 
 export const isAttachedToCase = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
