@@ -1,5 +1,5 @@
 // Builds the viewer: a person's current membership, roles and parties, which decide what they may see.
-import { maySee, type Act, type Event, type Fold, type Instant, type Viewer } from '#kernel';
+import { maySee, type Act, type Instant, type LoadNow, type Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import {
   holdsRole,
@@ -29,8 +29,7 @@ export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
   if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
 }
 
-/** Loads a stream's current state. */
-export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
+export type { LoadNow };
 
 /**
  * Loads the charter and the actor's membership. Every movement of material must load the charter, so that its append

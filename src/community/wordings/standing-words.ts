@@ -7,7 +7,7 @@ import {
   type Buckets,
   type Event,
   type Fold,
-  type LoadState,
+  type LoadNow,
 } from '#kernel';
 
 type Texts = readonly (string | undefined)[];
@@ -25,7 +25,7 @@ export type Keep = (text: string) => string;
 /** Returns a function that gives the `Keep` for the texts that a subject had at a log position. */
 export function trackWords<E extends Event>(rewordings: Omit<Fold<E, Rewordings>, 'initial'>) {
   const fold: Fold<E, Rewordings> = { ...rewordings, initial: emptyBuckets({}) };
-  return (load: LoadState, stream: string, subject: string, position: number): Keep => {
+  return (load: LoadNow, stream: string, subject: string, position: number): Keep => {
     const latest = bucketOf(load(fold, stream), subject)[subject];
     return (text) => (!latest || latest.position <= position || latest.texts.includes(text) ? text : WITHDRAWN);
   };

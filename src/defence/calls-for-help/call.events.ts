@@ -1,6 +1,6 @@
 // The events of a call for help. Only members see them, and none of them holds the code of the call's link.
 import { reword, trackWords } from '#community';
-import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
+import { defined, describeEvents, type Event, type Instant, type LoadNow, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
 export const callStream = (id: string): string => `call-for-help-${id}`;
@@ -80,7 +80,7 @@ const keepCallWords = trackWords<CallEvent>({
   },
 });
 
-function withoutWithdrawn({ data: { call, title, message }, position }: Placed<OfCall & Appeal>, load: LoadState) {
+function withoutWithdrawn({ data: { call, title, message }, position }: Placed<OfCall & Appeal>, load: LoadNow) {
   const keep = keepCallWords(load, callStream(call), call, position);
   return { title: keep(title), ...defined({ message: message && keep(message) }) };
 }

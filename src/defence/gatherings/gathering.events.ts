@@ -1,6 +1,6 @@
 // The events of a gathering. They are public, like its programme.
 import { reword, trackWords, type Keep } from '#community';
-import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
+import { defined, describeEvents, type Event, type Instant, type LoadNow, type Placed } from '#kernel';
 
 export const gatheringStream = (id: string): string => `gathering-${id}`;
 
@@ -75,7 +75,7 @@ export const keepProgramme = (programme: readonly ProgrammeItem[], keep: Keep): 
 
 function withoutWithdrawn(
   { data, position }: Placed<OfGathering & Plan & { readonly movedFrom?: Setting }>,
-  load: LoadState,
+  load: LoadNow,
 ) {
   const { gathering, title, description, where, programme, movedFrom } = data;
   const keep = keepGatheringWords(load, gatheringStream(gathering), gathering, position);

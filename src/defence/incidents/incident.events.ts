@@ -1,6 +1,6 @@
 // The events of an incident: the alarms that open or join it, its place, notes, and its closing. Only members see them.
 import { reword, trackWords } from '#community';
-import { defined, describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
+import { defined, describeEvents, type Event, type Instant, type LoadNow, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 
 export const incidentStream = (incident: string): string => `incident-${incident}`;
@@ -191,7 +191,7 @@ const keepClosingWords = trackWords<IncidentEvent>({
   },
 });
 
-function withoutEarlierNote({ data, position }: Placed<ClosingNote & { readonly incident: string }>, load: LoadState) {
+function withoutEarlierNote({ data, position }: Placed<ClosingNote & { readonly incident: string }>, load: LoadNow) {
   const { incident, cause, lost, change } = data;
   const keep = keepClosingWords(load, incidentStream(incident), incident, position);
   return { cause: keep(cause), ...defined({ lost: lost && keep(lost), change: change && keep(change) }) };

@@ -1,6 +1,6 @@
 // The events of an incident's countdown and tasks, and of who is coming. Only members see them.
 import { reword, trackWords } from '#community';
-import { describeEvents, type Event, type Instant, type LoadState, type Placed } from '#kernel';
+import { describeEvents, type Event, type Instant, type LoadNow, type Placed } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 
@@ -95,7 +95,7 @@ const keepTaskWords = trackWords<ResponseEvent>({
   },
 });
 
-const withoutWithdrawn = ({ data: { incident, task, title }, position }: Placed<OfTask>, load: LoadState) => ({
+const withoutWithdrawn = ({ data: { incident, task, title }, position }: Placed<OfTask>, load: LoadNow) => ({
   title: keepTaskWords(load, responseStream(incident), task, position)(title),
 });
 

@@ -53,7 +53,7 @@ export type Visibility<Data> = 'public' | 'community' | 'officers' | ((data: Dat
 export type Placed<Data> = { readonly data: Data; readonly position: number };
 
 /** Folds a stream up to the present. */
-export type LoadState = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
+export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
 
 export interface EventDescription<Data> {
   /** `<module>.<what-happened>.v<n>`, never changed once released. */
@@ -73,7 +73,7 @@ export interface EventDescription<Data> {
    * For plain texts that can be withdrawn or corrected: the properties that have them, with `WITHDRAWN` in place of
    * each text that no longer stands. The event itself stays, because programs need it to follow the later ones.
    */
-  readonly withoutWithdrawn?: (event: Placed<Data>, load: LoadState) => Partial<Data>;
+  readonly withoutWithdrawn?: (event: Placed<Data>, load: LoadNow) => Partial<Data>;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
   /** Our notes and sources. Of those who may see the event, only members, auditors and its actor read these. */

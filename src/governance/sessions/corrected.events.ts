@@ -1,6 +1,6 @@
 // Adds to the events of sessions and minutes which of their words are left out once they are corrected or struck out.
 import { reword, trackWords } from '#community';
-import { defined, type EventDescriptions, type Fold, type LoadState, type Placed } from '#kernel';
+import { defined, type EventDescriptions, type Fold, type LoadNow, type Placed } from '#kernel';
 import { itemIdOf } from './agenda.ts';
 import { keepsEarlierWords } from './minutes/earlier-words.ts';
 import { minutesEvents, minutesStream, type MinutesEvent } from './minutes/minutes.events.ts';
@@ -75,7 +75,7 @@ interface Worded {
   readonly text?: string;
 }
 
-function withoutWithdrawn({ data, position }: Placed<Worded>, load: LoadState) {
+function withoutWithdrawn({ data, position }: Placed<Worded>, load: LoadNow) {
   const { session, title, agenda, item, note, agreement, text } = data;
   if (load(approvedWithEarlierWords, minutesStream(session))) return {};
   const heading = (subject: string) => keepHeadings(load, SESSIONS_STREAM, subject, position);
